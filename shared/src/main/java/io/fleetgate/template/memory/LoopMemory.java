@@ -2,8 +2,10 @@ package io.fleetgate.template.memory;
 
 import io.fleetgate.template.structure.Insertion;
 import io.fleetgate.template.tree.Statement;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What loops wrote in an earlier rendering, and what they write in this one, all entries together. For one thread. */
@@ -15,7 +17,7 @@ public final class LoopMemory {
     private static final int LAST_NUMBER = 100_000_000;
 
     private final LoopTexts earlier;
-    private final IdentityHashMap<Statement.For, Map<Way, LoopRun>> now = new IdentityHashMap<>();
+    private final IdentityHashMap<Statement.For, Map<Way, List<Iteration>>> now = new IdentityHashMap<>();
     private int lastNumber;
     private int iterations;
     private long characters;
@@ -38,7 +40,8 @@ public final class LoopMemory {
 
     /** A run through a loop; another one of the same loop continues it. */
     public Recall recall(Statement.For loop, Way way) {
-        LoopRun written = now.computeIfAbsent(loop, _ -> new HashMap<>()).computeIfAbsent(way, _ -> new LoopRun());
+        List<Iteration> written =
+                now.computeIfAbsent(loop, _ -> new HashMap<>()).computeIfAbsent(way, _ -> new ArrayList<>());
         return new Recall(earlier.of(loop, way), written, this);
     }
 

@@ -2,6 +2,7 @@ package io.fleetgate.template.memory;
 
 import io.fleetgate.template.tree.Statement;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** What all loops of one rendering wrote, for each of their elements. Nobody changes it, nor the elements. */
@@ -10,13 +11,13 @@ public final class LoopTexts {
     public static final LoopTexts NONE = new LoopTexts(new IdentityHashMap<>(), 0, 0);
 
     /** Loops that read the same are different loops. */
-    private final IdentityHashMap<Statement.For, Map<Way, LoopRun>> byLoop;
+    private final IdentityHashMap<Statement.For, Map<Way, List<Iteration>>> byLoop;
 
     private final int lastNumber;
     private final long bytes;
 
     /** @param lastNumber the highest number of an insertion in it */
-    LoopTexts(IdentityHashMap<Statement.For, Map<Way, LoopRun>> byLoop, int lastNumber, long bytes) {
+    LoopTexts(IdentityHashMap<Statement.For, Map<Way, List<Iteration>>> byLoop, int lastNumber, long bytes) {
         this.byLoop = byLoop;
         this.lastNumber = lastNumber;
         this.bytes = bytes;
@@ -27,8 +28,8 @@ public final class LoopTexts {
         return bytes;
     }
 
-    LoopRun of(Statement.For loop, Way way) {
-        return byLoop.getOrDefault(loop, Map.of()).getOrDefault(way, LoopRun.NONE);
+    List<Iteration> of(Statement.For loop, Way way) {
+        return byLoop.getOrDefault(loop, Map.of()).getOrDefault(way, List.of());
     }
 
     int lastNumber() {

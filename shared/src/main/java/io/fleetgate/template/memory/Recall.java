@@ -1,6 +1,7 @@
 package io.fleetgate.template.memory;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** One run through a loop beside an earlier one, whose elements are mostly the same and in the same order. */
@@ -8,12 +9,12 @@ public final class Recall {
     /** So many elements may have gone at one place before the two runs lose each other. */
     private static final int AHEAD = 4;
 
-    private final LoopRun earlier;
-    private final LoopRun now;
+    private final List<Iteration> earlier;
+    private final List<Iteration> now;
     private final LoopMemory memory;
     private int next;
 
-    Recall(LoopRun earlier, LoopRun now, LoopMemory memory) {
+    Recall(List<Iteration> earlier, List<Iteration> now, LoopMemory memory) {
         this.earlier = earlier;
         this.now = now;
         this.memory = memory;
@@ -23,18 +24,19 @@ public final class Recall {
     /** The earlier iteration for the same element, if it is not far behind the last one that was found. */
     public @Nullable Iteration find(ObjectNode element) {
         for (int at = next; at < Math.min(earlier.size(), next + AHEAD); at++) {
-            if (earlier.isFor(at, element)) {
+            Iteration same = earlier.get(at).repeatedFor(element);
+            if (same != null) {
                 next = at + 1;
-                return earlier.at(at);
+                return same;
             }
         }
         return null;
     }
 
-    /** Remembers the iteration for an element, if there is room. */
-    public void keep(ObjectNode element, Iteration iteration) {
+    /** Remembers an iteration, if there is room. */
+    public void keep(Iteration iteration) {
         if (memory.hasRoomFor(iteration)) {
-            now.add(element, iteration);
+            now.add(iteration);
         }
     }
 }

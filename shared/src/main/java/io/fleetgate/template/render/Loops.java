@@ -11,6 +11,7 @@ import io.fleetgate.template.structure.Mark;
 import io.fleetgate.template.tree.Statement;
 import io.fleetgate.template.value.JsonValues;
 import io.fleetgate.template.value.Value;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,13 +48,16 @@ final class Loops {
         for (int index = 0; index < items.size(); index++) {
             meter.step();
             Value item = items.get(index);
+            ObjectNode object = JsonValues.object(item);
+            if (recall != null && object != null && repeat(recall, object, scope, output)) {
+                continue;
+            }
             around.define(POSITION, Position.of(index, items.size()));
             Scope inner = around.inner();
             inner.define(loop.variable(), item);
-            ObjectNode object = JsonValues.object(item);
             if (recall == null || object == null) {
                 body.run(loop.body(), inner, output);
-            } else if (!repeat(recall, object, scope, output)) {
+            } else {
                 watch(recall, loop, object, inner, output);
             }
         }
@@ -62,7 +66,7 @@ final class Loops {
     private boolean repeat(Recall recall, ObjectNode object, Scope scope, Output output) {
         @Nullable Iteration earlier = recall.find(object);
         if (earlier == null
-                || earlier.absent().stream().anyMatch(scope::isSettable)
+                || (!earlier.absent().isEmpty() && earlier.absent().stream().anyMatch(scope::isSettable))
                 || !meter.affords(earlier.cost())
                 || !output.hasRoomFor(earlier.written())) {
             return false;
@@ -70,7 +74,7 @@ final class Loops {
         meter.pay(earlier.cost());
         output.repeat(earlier.written());
         trace.at(earlier.end());
-        recall.keep(object, earlier);
+        recall.keep(earlier);
         return true;
     }
 
@@ -82,7 +86,8 @@ final class Loops {
             body.run(loop.body(), inner, output);
             if (horizon.isClosed()) {
                 Cost paid = meter.cost().minus(before);
-                recall.keep(object, new Iteration(horizon.absent(), output.since(mark), paid, trace.spot()));
+                recall.keep(new Iteration(
+                        new WeakReference<>(object), horizon.absent(), output.since(mark), paid, trace.spot()));
             }
         } finally {
             horizon.unwatch();

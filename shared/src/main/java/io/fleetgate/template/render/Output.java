@@ -4,6 +4,8 @@ import io.fleetgate.template.budget.Meter;
 import io.fleetgate.template.structure.DocumentText;
 import io.fleetgate.template.structure.Mark;
 import io.fleetgate.template.structure.Piece;
+import java.util.ArrayList;
+import java.util.List;
 
 /** What is written, of the whole rendering or of one macro. */
 sealed interface Output {
@@ -12,7 +14,7 @@ sealed interface Output {
     /** Where it ends now. */
     Mark mark();
 
-    /** What was written since. */
+    /** What was written since; nothing was repeated meanwhile. */
     Piece since(Mark mark);
 
     /** Whether a piece could be written within the limits. */
@@ -21,10 +23,12 @@ sealed interface Output {
     /** Writes a piece that is paid for. */
     void repeat(Piece piece);
 
-    /** Any text. */
+    /** Any text. What is repeated is copied once, in the end: a text that grows is copied again and again. */
     final class Plain implements Output {
         private final Meter meter;
-        private final StringBuilder text = new StringBuilder();
+        private final List<String> parts = new ArrayList<>();
+        private final StringBuilder tail = new StringBuilder();
+        private int length;
 
         Plain(Meter meter) {
             this.meter = meter;
@@ -32,32 +36,43 @@ sealed interface Output {
 
         @Override
         public void write(String written) {
-            meter.output(text.length(), written.length());
-            text.append(written);
+            meter.output(length, written.length());
+            tail.append(written);
+            length += written.length();
         }
 
         String text() {
-            return text.toString();
+            endPart();
+            return parts.size() == 1 ? parts.getFirst() : String.join("", parts);
         }
 
         @Override
         public Mark mark() {
-            return new Mark(text.length(), 0, 0);
+            return new Mark(tail.length(), 0, 0);
         }
 
         @Override
         public Piece since(Mark mark) {
-            return Piece.written(text.substring(mark.text()));
+            return Piece.written(tail.substring(mark.text()));
         }
 
         @Override
         public boolean hasRoomFor(Piece piece) {
-            return meter.hasRoom(text.length(), piece.text().length());
+            return meter.hasRoom(length, piece.text().length());
         }
 
         @Override
         public void repeat(Piece piece) {
-            text.append(piece.text());
+            endPart();
+            parts.add(piece.text());
+            length += piece.text().length();
+        }
+
+        private void endPart() {
+            if (!tail.isEmpty()) {
+                parts.add(tail.toString());
+                tail.setLength(0);
+            }
         }
     }
 
