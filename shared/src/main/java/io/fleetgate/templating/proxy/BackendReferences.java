@@ -3,10 +3,13 @@ package io.fleetgate.templating.proxy;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.templating.proxy.line.Config;
 import io.fleetgate.templating.proxy.line.ConfigLine;
+import io.fleetgate.templating.proxy.line.Keywords;
 import io.fleetgate.templating.proxy.line.Section;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Backends that a proxy chooses by a name that is certainly no backend's. */
 final class BackendReferences {
@@ -14,38 +17,50 @@ final class BackendReferences {
     private static final String DISABLED = "disabled";
 
     private final SectionNames names;
-    private final FirstProblems problems = new FirstProblems();
-    private final FirstProblems ofSection = new FirstProblems();
+    private final List<Choice> choices = new ArrayList<>();
+    private int beforeSection;
     private boolean isInFrontend;
-    private boolean hasChoices;
+
+    /** A line that chooses a backend of which nothing was read until there. */
+    private record Choice(int line, String backend) {}
 
     BackendReferences(SectionNames names) {
         this.names = names;
     }
 
-    /** Looks whether there is anything to judge once every name is known. */
-    void look(ConfigLine line) {
-        hasChoices = hasChoices || (CHOICES.contains(line.keyword()) && !isComputed(line));
+    /** What the lines begin with that matter here, beside those that begin sections. */
+    static Stream<String> keywords() {
+        return Stream.concat(CHOICES.stream(), Stream.of(DISABLED));
     }
 
-    /** Of a configuration whose names and lines were all looked at. */
+    /** Of a configuration whose lines were all read. */
     List<ProxyProblem> problems(String config, Allowance time) {
-        if (hasChoices) {
-            Config.eachLine(config, time, this::read);
-            endSection();
+        Set<Integer> wrong = choices.stream()
+                .filter(choice -> names.lacksBackend(choice.backend()))
+                .map(Choice::line)
+                .collect(Collectors.toSet());
+        FirstProblems problems = new FirstProblems();
+        if (!wrong.isEmpty()) {
+            Config.skim(config, new Keywords(CHOICES), time, line -> {
+                if (wrong.contains(line.number())) {
+                    problems.add(ProxyFiles.CONFIG, line, "there is no backend \"" + line.word(1) + "\"");
+                }
+            });
         }
         return problems.all();
     }
 
-    private void read(ConfigLine line) {
-        Optional<Section> section = Section.begunBy(line);
-        if (section.isPresent()) {
-            endSection();
-            isInFrontend = section.get().isFrontend();
-        } else if (line.keyword().equals(DISABLED)) {
+    void begin(Section section) {
+        beforeSection = choices.size();
+        isInFrontend = section.isFrontend();
+    }
+
+    /** Reads a line that begins no section. */
+    void read(ConfigLine line) {
+        if (line.keyword().equals(DISABLED)) {
             // What a disabled proxy chooses is never looked up.
             isInFrontend = false;
-            ofSection.clear();
+            choices.subList(beforeSection, choices.size()).clear();
         } else if (isInFrontend && CHOICES.contains(line.keyword())) {
             judge(line);
         }
@@ -54,7 +69,7 @@ final class BackendReferences {
     private void judge(ConfigLine line) {
         String name = line.word(1);
         if (!isComputed(line) && names.lacksBackend(name)) {
-            ofSection.add(ProxyFiles.CONFIG, line, "there is no backend \"" + name + "\"");
+            choices.add(new Choice(line.number(), name));
         }
     }
 
@@ -62,10 +77,5 @@ final class BackendReferences {
         return line.word(1).contains("%")
                 || line.words().size() < 2
                 || line.words().get(1).isFromEnvironment();
-    }
-
-    private void endSection() {
-        problems.addAll(ofSection);
-        ofSection.clear();
     }
 }

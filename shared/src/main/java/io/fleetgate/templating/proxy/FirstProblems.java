@@ -18,14 +18,6 @@ public final class FirstProblems {
         }
     }
 
-    public void addAll(FirstProblems others) {
-        all.addAll(others.all.subList(0, Math.min(others.all.size(), MOST - all.size())));
-    }
-
-    public void clear() {
-        all.clear();
-    }
-
     public List<ProxyProblem> all() {
         return List.copyOf(all);
     }

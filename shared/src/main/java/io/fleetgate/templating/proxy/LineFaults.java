@@ -16,8 +16,13 @@ final class LineFaults {
         return problems.all();
     }
 
+    /** A section begins. */
+    void begin() {
+        isInSection = true;
+    }
+
+    /** Reads a line that begins none. */
     void read(ConfigLine line) {
-        isInSection = isInSection || Section.begunBy(line).isPresent();
         String message = message(line);
         if (!message.isEmpty()) {
             problems.add(ProxyFiles.CONFIG, line, message);
@@ -29,7 +34,7 @@ final class LineFaults {
         if (!line.fault().isEmpty()) {
             return line.fault();
         }
-        if (line.isEmpty() || Section.begunBy(line).isPresent() || keyword.startsWith(DIRECTIVE)) {
+        if (line.isEmpty() || keyword.startsWith(DIRECTIVE)) {
             return "";
         }
         if (Section.isNamed(keyword.toLowerCase(Locale.ROOT))) {

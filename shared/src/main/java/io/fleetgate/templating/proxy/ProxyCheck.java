@@ -2,7 +2,11 @@ package io.fleetgate.templating.proxy;
 
 import io.fleetgate.store.Allowance;
 import io.fleetgate.templating.proxy.line.Config;
+import io.fleetgate.templating.proxy.line.Keywords;
+import io.fleetgate.templating.proxy.line.Section;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What can be said of a configuration without HAProxy: whether its lines can be split into words, begin in a section, and name
@@ -10,6 +14,10 @@ import java.util.List;
  * no lines, which take many times the memory of the text.
  */
 public final class ProxyCheck {
+    /** Of a line that begins otherwise there is nothing to say, unless it has a fault. */
+    private static final Keywords KEYWORDS = new Keywords(
+            Stream.concat(SectionNames.keywords(), BackendReferences.keywords()).toList());
+
     private ProxyCheck() {}
 
     /**
@@ -18,17 +26,25 @@ public final class ProxyCheck {
      * @throws io.fleetgate.store.UndecidableException when the time is over
      */
     public static List<ProxyProblem> problems(String config, Allowance time) {
-        if (Config.isTooLong(config)) {
-            return FirstProblems.tooLong();
-        }
+
         LineFaults faults = new LineFaults();
         SectionNames names = new SectionNames();
         BackendReferences references = new BackendReferences(names);
-        Config.eachLine(config, time, line -> {
-            faults.read(line);
-            names.read(line);
-            references.look(line);
+        boolean isWhole = Config.skim(config, KEYWORDS, time, line -> {
+            Optional<Section> begun = Section.begunBy(line);
+            if (begun.isPresent()) {
+                faults.begin();
+                names.begin(begun.get(), line);
+                references.begin(begun.get());
+            } else {
+                faults.read(line);
+                names.read(line);
+                references.read(line);
+            }
         });
+        if (!isWhole) {
+            return FirstProblems.tooLong();
+        }
         return FirstProblems.of(List.of(faults.problems(), names.problems(), references.problems(config, time)));
     }
 }

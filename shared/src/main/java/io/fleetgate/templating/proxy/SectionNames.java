@@ -2,22 +2,24 @@ package io.fleetgate.templating.proxy;
 
 import io.fleetgate.templating.proxy.line.ConfigLine;
 import io.fleetgate.templating.proxy.line.Section;
-import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The names of a configuration's sections. Where a line stands under a condition ({@code .if}), no name is certain, and nothing
  * is said of names that occur twice or not at all.
  */
 final class SectionNames {
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.:-]+");
+
     private static final String CONDITION = ".if";
 
-    private final Map<String, Integer> taken = new HashMap<>();
+    /** The line that has each name, by the kind of section among which it is taken. */
+    private final Map<Section, Map<String, Integer>> taken = new EnumMap<>(Section.class);
+
     private final FirstProblems problems = new FirstProblems();
 
     /** Counts only where no line stands under a condition. */
@@ -26,22 +28,28 @@ final class SectionNames {
     private boolean isConditional;
     private boolean hasUnknown;
 
+    /** What the lines begin with that matter here. */
+    static Stream<String> keywords() {
+        return Stream.concat(Stream.of(Section.values()).map(Section::word), Stream.of(CONDITION));
+    }
+
     /** Of the lines that were read. */
     List<ProxyProblem> problems() {
         return isConditional ? problems.all() : FirstProblems.of(List.of(problems.all(), repeated.all()));
     }
 
+    /** Reads a line that begins no section. */
     void read(ConfigLine line) {
         isConditional = isConditional || line.keyword().equals(CONDITION);
-        Section.begunBy(line).ifPresent(section -> add(section, line));
     }
 
     /** Whether there is certainly no backend of a name, once all lines were read. */
     boolean lacksBackend(String name) {
-        return !isConditional && !hasUnknown && !taken.containsKey(backend(name));
+        return !isConditional && !hasUnknown && !among(Section.BACKEND).containsKey(name);
     }
 
-    private void add(Section section, ConfigLine line) {
+    /** Reads the line that begins a section. */
+    void begin(Section section, ConfigLine line) {
         if (line.words().size() > 1 && line.words().get(1).isFromEnvironment()) {
             hasUnknown = true;
             return;
@@ -51,7 +59,7 @@ final class SectionNames {
             if (section.needsName()) {
                 report(line, "\"" + section.word() + "\" needs a name");
             }
-        } else if (section.needsName() && !NAME.matcher(name).matches()) {
+        } else if (section.needsName() && !isName(name)) {
             report(line, "a name has only letters, digits and - _ . :");
         } else {
             take(section, name, line);
@@ -59,30 +67,34 @@ final class SectionNames {
     }
 
     private void take(Section section, String name, ConfigLine line) {
-        List<String> places = switch (section.naming()) {
-            case NONE, SHARED -> List.of();
-            case UNIQUE -> List.of(section.word() + " " + name);
-            case PROXY -> proxyPlaces(section, name);
+        Integer earlier = switch (section.naming()) {
+            case NONE, SHARED -> null;
+            case UNIQUE -> among(section).putIfAbsent(name, line.number());
+            case PROXY -> takeForProxy(section, name, line.number());
         };
-        Optional<Integer> earlier =
-                places.stream().filter(taken::containsKey).map(taken::get).findFirst();
-        earlier.ifPresent(number -> repeated.add(ProxyFiles.CONFIG, line, "the name is taken by line " + number));
-        places.forEach(place -> taken.putIfAbsent(place, line.number()));
+        if (earlier != null) {
+            repeated.add(ProxyFiles.CONFIG, line, "the name is taken by line " + earlier);
+        }
     }
 
-    private static List<String> proxyPlaces(Section section, String name) {
-        List<String> places = new ArrayList<>();
-        if (section.isFrontend()) {
-            places.add("frontend " + name);
-        }
-        if (section.isBackend()) {
-            places.add(backend(name));
-        }
-        return places;
+    private @Nullable Integer takeForProxy(Section section, String name, int line) {
+        Integer frontend = section.isFrontend() ? among(Section.FRONTEND).putIfAbsent(name, line) : null;
+        Integer backend = section.isBackend() ? among(Section.BACKEND).putIfAbsent(name, line) : null;
+        return frontend == null ? backend : frontend;
     }
 
-    private static String backend(String name) {
-        return "backend " + name;
+    private Map<String, Integer> among(Section section) {
+        return taken.computeIfAbsent(section, _ -> new HashMap<>());
+    }
+
+    private static boolean isName(String word) {
+        for (int at = 0; at < word.length(); at++) {
+            char next = word.charAt(at);
+            if (next > 'z' || !(Character.isLetterOrDigit(next) || "_.:-".indexOf(next) >= 0)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void report(ConfigLine line, String message) {

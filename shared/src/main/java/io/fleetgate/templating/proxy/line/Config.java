@@ -42,17 +42,6 @@ public record Config(List<ConfigLine> lines, boolean isWhole) {
         return new Config(lines, from >= text.length());
     }
 
-    /** Whether a text has more lines than are held or judged. */
-    public static boolean isTooLong(String text) {
-        int lines = 0;
-        int from = 0;
-        while (from < text.length() && lines < MOST_LINES) {
-            from = endOfLine(text, from) + 1;
-            lines++;
-        }
-        return from < text.length();
-    }
-
     /**
      * Reads the lines of a text, however many there are, and holds none.
      *
@@ -64,6 +53,32 @@ public record Config(List<ConfigLine> lines, boolean isWhole) {
             look(time, number++);
             reader.accept(LineReader.read(number, text.substring(from, endOfLine(text, from))));
         }
+    }
+
+    /**
+     * Reads the lines up to the first section, and from there on at least those that have a fault or begin with a keyword; holds none.
+     *
+     * @return whether that was the whole text, which it is not where that has more lines than are judged
+     * @throws io.fleetgate.store.UndecidableException when the time is over
+     */
+    public static boolean skim(String text, Keywords keywords, Allowance time, Consumer<ConfigLine> reader) {
+        Skimmer skimmer = new Skimmer(text, keywords);
+        boolean isInSection = false;
+        int from = 0;
+        for (int index = 0; from < text.length() && index < MOST_LINES; index++) {
+            look(time, index);
+            int end = endOfLine(text, from);
+            boolean isPlain = skimmer.isPlain(from, end);
+            if (!isInSection || !isPlain || skimmer.beginsWithKeyword(from, end)) {
+                String written = text.substring(from, end);
+                ConfigLine line =
+                        isPlain ? LineReader.readPlain(index + 1, written) : LineReader.read(index + 1, written);
+                isInSection = isInSection || Section.begunBy(line).isPresent();
+                reader.accept(line);
+            }
+            from = end + 1;
+        }
+        return from >= text.length();
     }
 
     /**

@@ -34,6 +34,23 @@ final class LineReader {
         return new ConfigLine(number, text, reader.words, "");
     }
 
+    /** The same of a line without quotes, backslashes, NUL and carriage returns, and with few enough words. */
+    static ConfigLine readPlain(int number, String text) {
+        List<Word> words = new ArrayList<>(2);
+        int comment = text.indexOf('#');
+        int end = comment < 0 ? text.length() : comment;
+        int start = 0;
+        for (int at = 0; at <= end; at++) {
+            if (at == end || isSpace(text.charAt(at))) {
+                if (at > start) {
+                    words.add(new Word(text.substring(start, at), false));
+                }
+                start = at + 1;
+            }
+        }
+        return new ConfigLine(number, text, words, "");
+    }
+
     private void readAll() throws LineFaultException {
         if (line.indexOf(NONE) >= 0) {
             throw new LineFaultException("stray NUL character", line.indexOf(NONE));
@@ -84,7 +101,10 @@ final class LineReader {
 
     /** Whether a character has no meaning of its own anywhere; most have none. */
     private static boolean isOrdinary(char character) {
-        return !isSpace(character) && "\"'\\$#".indexOf(character) < 0;
+        return switch (character) {
+            case '"', '\'', '\\', '$', '#' -> false;
+            default -> !isSpace(character);
+        };
     }
 
     /** What is no escape keeps its backslash. */
@@ -137,8 +157,8 @@ final class LineReader {
         }
     }
 
-    private static boolean isSpace(char character) {
-        return character == ' ' || (character >= '\t' && character <= '\r');
+    static boolean isSpace(char character) {
+        return character <= ' ' && (character == ' ' || (character >= '\t' && character <= '\r'));
     }
 
     private static int hex(char digit) {
