@@ -34,8 +34,13 @@ record IndexedObjects(
 
     static final IndexedObjects NONE = new IndexedObjects(NOTHING, HashTreePMap.empty());
 
-    /** What objects say at one of the paths they are looked up by. */
-    record IndexValue(int position, String value) {}
+    /**
+     * What objects say at one of the paths they are looked up by.
+     *
+     * @param first what they say at the first path, so that two keys find no more than they mean; null at the first path itself, and
+     *     for objects that say several things there, as the values of two paths would multiply
+     */
+    record IndexValue(int position, String value, @Nullable String first) {}
 
     IndexedObjects with(ObjectKey key, ObjectNode object, List<ObjectPath> indexBy) {
         IndexedObjects others = without(key, indexBy);
@@ -62,13 +67,28 @@ record IndexedObjects(
 
     /** Those that say every key at the path in its place. */
     NavigableMap<ObjectKey, ObjectNode> lookup(List<String> keys) {
-        List<PSortedMap<ObjectKey, ObjectNode>> each = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) {
-            each.add(byValue.getOrDefault(new IndexValue(i, keys.get(i)), NOTHING));
+        PSortedMap<ObjectKey, ObjectNode> byFirst =
+                byValue.getOrDefault(new IndexValue(0, keys.getFirst(), null), NOTHING);
+        if (keys.size() == 1 || byFirst.isEmpty()) {
+            return byFirst;
         }
+        List<PSortedMap<ObjectKey, ObjectNode>> withSeveral = byFurther(keys, null);
+        withSeveral.add(byFirst);
+        return common(byFurther(keys, keys.getFirst())).plusAll(common(withSeveral));
+    }
+
+    private List<PSortedMap<ObjectKey, ObjectNode>> byFurther(List<String> keys, @Nullable String first) {
+        List<PSortedMap<ObjectKey, ObjectNode>> each = new ArrayList<>();
+        for (int i = 1; i < keys.size(); i++) {
+            each.add(byValue.getOrDefault(new IndexValue(i, keys.get(i), first), NOTHING));
+        }
+        return each;
+    }
+
+    private static PSortedMap<ObjectKey, ObjectNode> common(List<PSortedMap<ObjectKey, ObjectNode>> each) {
         each.sort(Comparator.comparingInt(PSortedMap::size));
         PSortedMap<ObjectKey, ObjectNode> fewest = each.getFirst();
-        if (each.size() == 1) {
+        if (each.size() == 1 || fewest.isEmpty()) {
             return fewest;
         }
         NavigableMap<ObjectKey, ObjectNode> all = new TreeMap<>(ORDER);
@@ -77,7 +97,7 @@ record IndexedObjects(
                 all.put(key, object);
             }
         });
-        return all;
+        return TreePMap.fromSortedMap(all);
     }
 
     @Nullable
@@ -87,10 +107,14 @@ record IndexedObjects(
 
     private static Set<IndexValue> values(ObjectNode object, List<ObjectPath> indexBy) {
         Set<IndexValue> values = new LinkedHashSet<>();
+        String first = null;
         for (int i = 0; i < indexBy.size(); i++) {
+            if (i == 1 && values.size() == 1) {
+                first = values.iterator().next().value();
+            }
             for (JsonNode found : indexBy.get(i).find(object)) {
                 if (found.isValueNode() && !found.isNull()) {
-                    values.add(new IndexValue(i, found.asText()));
+                    values.add(new IndexValue(i, found.asText(), first));
                 }
             }
         }

@@ -3,81 +3,67 @@ package io.fleetgate.resource;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.object.ObjectKey;
 import java.util.AbstractCollection;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Iterator;
-import java.util.Map;
+import java.util.List;
 import java.util.NavigableMap;
-import java.util.NoSuchElementException;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.SortedSet;
 
 /** Two sorted sets of objects read as one, in order and without a copy, as if those touched had never been in the base. */
 final class MergedObjects extends AbstractCollection<ObjectNode> {
-    private final NavigableMap<ObjectKey, ObjectNode> base;
-    private final NavigableMap<ObjectKey, ObjectNode> changed;
-    private final Set<ObjectKey> touched;
+    /** Ranges of the base and changed objects in turn: going through thousands compares none of their names. */
+    private final List<Collection<ObjectNode>> ranges = new ArrayList<>();
 
-    /** @param touched every key of {@code changed}, and those of deleted objects */
+    /** @param touched every key of {@code changed}, and those of deleted objects, in the order of stores */
     MergedObjects(
             NavigableMap<ObjectKey, ObjectNode> base,
             NavigableMap<ObjectKey, ObjectNode> changed,
-            Set<ObjectKey> touched) {
-        this.base = base;
-        this.changed = changed;
-        this.touched = touched;
+            SortedSet<ObjectKey> touched) {
+        NavigableMap<ObjectKey, ObjectNode> rest = base;
+        for (ObjectKey key : touched) {
+            ObjectNode proposed = changed.get(key);
+            if (proposed != null || rest.containsKey(key)) {
+                ranges.add(rest.headMap(key, false).values());
+                ranges.add(proposed == null ? List.of() : List.of(proposed));
+                rest = rest.tailMap(key, false);
+            }
+        }
+        ranges.add(rest.values());
     }
 
     @Override
     public int size() {
-        long hidden = touched.stream().filter(base::containsKey).count();
-        return base.size() + changed.size() - (int) hidden;
+        int size = 0;
+        for (Collection<ObjectNode> range : ranges) {
+            size += range.size();
+        }
+        return size;
     }
 
     @Override
     public Iterator<ObjectNode> iterator() {
-        return new Merge(base.entrySet().iterator(), changed.entrySet().iterator());
-    }
+        return new Iterator<>() {
+            private final Iterator<Collection<ObjectNode>> following = ranges.iterator();
+            private Iterator<ObjectNode> range = Collections.emptyIterator();
 
-    private final class Merge implements Iterator<ObjectNode> {
-        private final Iterator<Map.Entry<ObjectKey, ObjectNode>> stored;
-        private final Iterator<Map.Entry<ObjectKey, ObjectNode>> proposed;
-        private Map.@Nullable Entry<ObjectKey, ObjectNode> nextStored;
-        private Map.@Nullable Entry<ObjectKey, ObjectNode> nextProposed;
-
-        Merge(Iterator<Map.Entry<ObjectKey, ObjectNode>> stored, Iterator<Map.Entry<ObjectKey, ObjectNode>> proposed) {
-            this.stored = stored;
-            this.proposed = proposed;
-            this.nextStored = untouched();
-            this.nextProposed = proposed.hasNext() ? proposed.next() : null;
-        }
-
-        @Override
-        public boolean hasNext() {
-            return nextStored != null || nextProposed != null;
-        }
-
-        @Override
-        public ObjectNode next() {
-            Map.Entry<ObjectKey, ObjectNode> first = nextStored;
-            Map.Entry<ObjectKey, ObjectNode> other = nextProposed;
-            if (first != null && (other == null || IndexedObjects.ORDER.compare(first.getKey(), other.getKey()) < 0)) {
-                nextStored = untouched();
-                return first.getValue();
+            @Override
+            public boolean hasNext() {
+                return current().hasNext();
             }
-            if (other == null) {
-                throw new NoSuchElementException();
-            }
-            nextProposed = proposed.hasNext() ? proposed.next() : null;
-            return other.getValue();
-        }
 
-        private Map.@Nullable Entry<ObjectKey, ObjectNode> untouched() {
-            while (stored.hasNext()) {
-                Map.Entry<ObjectKey, ObjectNode> entry = stored.next();
-                if (!touched.contains(entry.getKey())) {
-                    return entry;
+            @Override
+            public ObjectNode next() {
+                return current().next();
+            }
+
+            private Iterator<ObjectNode> current() {
+                while (!range.hasNext() && following.hasNext()) {
+                    range = following.next().iterator();
                 }
+                return range;
             }
-            return null;
-        }
+        };
     }
 }

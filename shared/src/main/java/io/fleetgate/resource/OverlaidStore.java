@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class OverlaidStore implements ResourceView {
     private final ResourceStore base;
     private final IndexedObjects changed;
-    private final Set<ObjectKey> touched;
+    private final SortedSet<ObjectKey> touched;
 
     /** Those touched that are, or may have been, objects of the store. */
     private final Set<ObjectKey> concerned;
 
     private OverlaidStore(
-            ResourceStore base, IndexedObjects changed, Set<ObjectKey> touched, Set<ObjectKey> concerned) {
+            ResourceStore base, IndexedObjects changed, SortedSet<ObjectKey> touched, Set<ObjectKey> concerned) {
         this.base = base;
         this.changed = changed;
-        this.touched = Set.copyOf(touched);
+        this.touched = touched;
         this.concerned = Set.copyOf(concerned);
     }
 
@@ -37,7 +39,7 @@ public final class OverlaidStore implements ResourceView {
         Watch watch = base.watch();
         Namespaces known = namespaces.ofProposals();
         IndexedObjects changed = IndexedObjects.NONE;
-        Set<ObjectKey> touched = new HashSet<>();
+        SortedSet<ObjectKey> touched = new TreeSet<>(IndexedObjects.ORDER);
         Set<ObjectKey> concerned = new HashSet<>();
         for (ResourceChange change : changes) {
             ObjectKey key = change.key();

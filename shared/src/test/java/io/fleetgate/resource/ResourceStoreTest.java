@@ -189,4 +189,19 @@ class ResourceStoreTest {
                         .list()))
                 .containsExactly("ns/a");
     }
+
+    @Test
+    void objectsWithOneAndWithSeveralFirstValuesAreFoundTogetherByAllTheirKeys() {
+        ResourceStore store = store(
+                indexedBy("'spec.hosts[*]', spec.port, spec.tls"),
+                object("ns/a", "", "hosts: [x], port: 80, tls: true"),
+                object("ns/b", "", "hosts: [x, z], port: 80, tls: true"),
+                object("ns/c", "", "hosts: [x], port: 80, tls: false"),
+                object("ns/d", "", "hosts: [z], port: 80, tls: true"),
+                object("ns/e", "", "hosts: [v, z], port: 80, tls: true"));
+
+        assertThat(keys(store.fetch(List.of("x", "80")))).containsExactly("ns/a", "ns/b", "ns/c");
+        assertThat(keys(store.fetch(List.of("x", "80", "true")))).containsExactly("ns/a", "ns/b");
+        assertThat(store.fetch(List.of("x", "81"))).isEmpty();
+    }
 }
