@@ -43,8 +43,9 @@ public final class Scalars {
     public static boolean isString(String plain) {
         return ScalarResolver.resolve(null, plain, true) instanceof Scalar.Text
                 && !MERGE_OR_DEFAULT.contains(plain)
-                && !DATE.matcher(plain).matches()
-                && !BASE_60.matcher(plain).matches();
+                && (Character.isLetter(plain.charAt(0))
+                        || !(DATE.matcher(plain).matches()
+                                || BASE_60.matcher(plain).matches()));
     }
 
     /** In double quotes, as JSON and YAML both read it, on one line. */

@@ -23,7 +23,7 @@ final class Harmless {
     static boolean is(Insertion insertion, String text) {
         String value = insertion.value();
         return switch (insertion.form()) {
-            case QUOTED -> value.chars().allMatch(c -> isLetterOrDigit(c) || IN_QUOTES.indexOf(c) >= 0);
+            case QUOTED -> hasOnly(value, IN_QUOTES);
             case PLAIN -> insertion.start() >= 0 && isWord(value) && isPartOfString(text, insertion.start(), value);
             case NOTATION -> false;
         };
@@ -34,7 +34,17 @@ final class Harmless {
                 && value.length() <= LONGEST
                 && isLetterOrDigit(value.charAt(0))
                 && isLetterOrDigit(value.charAt(value.length() - 1))
-                && value.chars().allMatch(c -> isLetterOrDigit(c) || IN_VALUES.indexOf(c) >= 0);
+                && hasOnly(value, IN_VALUES);
+    }
+
+    /** Whether there is nothing in a value but letters, digits and some others. */
+    private static boolean hasOnly(String value, String others) {
+        for (int at = 0; at < value.length(); at++) {
+            if (!isLetterOrDigit(value.charAt(at)) && others.indexOf(value.charAt(at)) < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Whether the whole word around the value is a string. */
