@@ -73,6 +73,9 @@ public final class WatchedBenchmark {
     private void compare(LoadProgram load, ServerProcess go, ServerProcess webhook, int ingresses) throws IOException {
         Comparison comparison = new Comparison(Protocol.H1, CLIENTS);
         load.run(webhook, new Load(Protocol.H1, CLIENTS, WARM_UP));
+        Measurement early = load.run(webhook, new Load(Protocol.H1, CLIENTS, ROUNDS * REQUESTS));
+        int steady = Math.max(CLIENTS, config.warmup() / (ingresses / SIZES.getFirst()));
+        load.run(webhook, new Load(Protocol.H1, CLIENTS, steady));
         load.run(go, new Load(Protocol.H1, CLIENTS, WARM_UP));
         for (int round = 0; round < ROUNDS; round++) {
             comparison.add(Contestant.FLEETGATE, load.run(webhook, new Load(Protocol.H1, CLIENTS, REQUESTS)));
@@ -86,6 +89,13 @@ public final class WatchedBenchmark {
                 ROUNDS,
                 REQUESTS,
                 Figures.table(comparison));
+        System.out.printf(
+                Locale.ROOT,
+                "  measured after %,d requests; after %,d, while the JVM still compiles: p50 %.1f ms, p99 %.1f ms%n",
+                WARM_UP + ROUNDS * REQUESTS + steady,
+                WARM_UP,
+                early.p50Ms(),
+                early.p99Ms());
         Measurement median = comparison.median(Contestant.FLEETGATE);
         String among = " of an Ingress among " + String.format(Locale.ROOT, "%,d", ingresses);
         double limit = ingresses <= SIZES.getFirst() ? 15 : 60;
