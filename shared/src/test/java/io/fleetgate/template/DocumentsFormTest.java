@@ -87,4 +87,17 @@ class DocumentsFormTest {
         assertThat(Templates.text("{{ 'a' ~ \": b\" }}{{ list[0] }}: {{ \"- \" ~ name }}"))
                 .isEqualTo("a: bb: - shop");
     }
+
+    @Test
+    void aLimitThatIsPassedOnlyByTheCheckOfTheStructureIsAFailureLikeAnyOther() {
+        String source = "{% for i in seq(4) %}a{{ i }}: \"{{ repeat('x', 900000) }}\"\n{% endfor %}";
+
+        Rendering rendering = Templates.compiled(Map.of(Templates.MAIN, source))
+                .render(Templates.MAIN, Templates.documents(Map.of()));
+
+        assertThat(rendering)
+                .isInstanceOfSatisfying(
+                        Rendering.Failed.class,
+                        failed -> assertThat(failed.error().message()).startsWith("builds more than"));
+    }
 }

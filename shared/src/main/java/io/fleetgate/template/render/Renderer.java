@@ -57,6 +57,7 @@ public final class Renderer {
         DocumentText text = new DocumentText(meter);
         template(entry, context.inner(), new Output.Documents(text));
         Piece piece = text.piece();
+        trace.enter(entry); // the check is paid for, and may be what passes a limit
         StructureCheck.document(piece, meter).ifPresent(this::fail);
         return piece.text();
     }
