@@ -5,9 +5,11 @@ import io.fleetgate.object.ObjectKey;
 import io.fleetgate.scope.BuiltInKinds;
 import io.fleetgate.scope.ConfigScope;
 import io.fleetgate.template.budget.RenderLimits;
+import io.fleetgate.templating.LastRenderings;
 import io.fleetgate.templating.TemplateConfig;
 import io.fleetgate.templating.judgement.ConfigCheck;
 import io.fleetgate.templating.judgement.ScopeRule;
+import io.fleetgate.templating.manifest.Manifests;
 import io.fleetgate.templating.proxy.external.ExternalCheck;
 import io.fleetgate.templating.proxy.external.ExternalVerdict;
 import io.fleetgate.templating.proxy.external.ProxyJudge;
@@ -30,7 +32,7 @@ final class Checks {
     private static final long MEMORY_FOR_RENDERINGS = Runtime.getRuntime().maxMemory() / 8;
 
     private final Haproxy haproxy;
-    private final LastRenderings lastRenderings = new LastRenderings(MEMORY_FOR_RENDERINGS);
+    private final LastRenderings<JudgingConfig, Manifests> lastRenderings = new LastRenderings<>(MEMORY_FOR_RENDERINGS);
     private final Map<ObjectKey, ExternalCheck> remembering = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(Map.Entry<ObjectKey, ExternalCheck> eldest) {
@@ -43,7 +45,7 @@ final class Checks {
     }
 
     /** What configs rendered last. */
-    LastRenderings lastRenderings() {
+    LastRenderings<JudgingConfig, Manifests> lastRenderings() {
         return lastRenderings;
     }
 

@@ -8,12 +8,14 @@ import io.fleetgate.resource.ResourceChanges;
 import io.fleetgate.resource.WatchedResources;
 import io.fleetgate.resource.watch.Watches;
 import io.fleetgate.scope.ConfigScope;
+import io.fleetgate.templating.LastRenderings;
 import io.fleetgate.templating.TemplateConfig;
 import io.fleetgate.templating.judgement.RenderProblems;
 import io.fleetgate.templating.judgement.RenderVerdict;
 import io.fleetgate.templating.judgement.SeenChanges;
 import io.fleetgate.templating.judgement.Standing;
 import io.fleetgate.templating.judgement.TemplateJudge;
+import io.fleetgate.templating.manifest.Manifests;
 import io.fleetgate.templating.schema.PublishedApis;
 import io.fleetgate.webhook.http.AnswerTime;
 import java.util.List;
@@ -69,11 +71,11 @@ final class JudgingConfig {
      */
     List<Problem> judge(SeenChanges changes, String namespace, Checks checks, PublishedApis apis, AnswerTime time) {
         SecretReads secrets = new SecretReads(time.forDetails());
-        LastRenderings last = checks.lastRenderings();
-        RenderVerdict verdict =
-                new TemplateJudge(checks.of(key(), scope(), apis, time), secrets).judge(changes, last.of(this));
+        LastRenderings<JudgingConfig, Manifests> last = checks.lastRenderings();
+        RenderVerdict verdict = new TemplateJudge(checks.of(key(), scope(), apis, time), secrets)
+                .judge(changes, last.of(this).orElse(Manifests.NONE));
         if (verdict instanceof RenderVerdict.Sound(var sound)) {
-            last.keep(this, sound.manifests().remembered());
+            last.keep(this, sound.manifests().remembered(), sound.manifests().bytes());
         }
         return RenderProblems.of(key(), verdict, namespace, secrets);
     }
