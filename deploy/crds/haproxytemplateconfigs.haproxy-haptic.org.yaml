@@ -436,6 +436,20 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              inventory:
+                description: The objects that belong to the config.
+                properties:
+                  count:
+                    description: How many objects belong to the config.
+                    format: int64
+                    type: integer
+                  first:
+                    description: The first of them; the ConfigMaps NAME-inventory-N
+                      list all.
+                    items:
+                      type: string
+                    type: array
+                type: object
               lastValidated:
                 description: When it was last found valid, RFC 3339.
                 type: string
@@ -443,6 +457,37 @@ spec:
                 description: Generation of the config that was looked at.
                 format: int64
                 type: integer
+              obstacles:
+                description: What is not as the config wants it, and why; the first
+                  50.
+                items:
+                  properties:
+                    message:
+                      description: What is in the way, and what to do.
+                      type: string
+                    object:
+                      description: Kind, namespace and name.
+                      type: string
+                    reason:
+                      description: One word for programs.
+                      type: string
+                  type: object
+                type: array
+              pendingPrune:
+                description: The prune that waits for an approval, if one does.
+                properties:
+                  command:
+                    description: The command that approves it.
+                    type: string
+                  count:
+                    description: How many they are.
+                    format: int64
+                    type: integer
+                  digest:
+                    description: Of the config and the very objects that would be
+                      deleted.
+                    type: string
+                type: object
               validationErrors:
                 description: What is wrong, one entry per mistake.
                 items:

@@ -1,15 +1,13 @@
 package io.fleetgate.plan;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.SecretStrings;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.problem.Reason;
 import io.fleetgate.redaction.Redaction;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 
@@ -48,18 +46,11 @@ final class SecretData {
 
     /** The object with {@code stringData} moved into {@code data}, over values of the same name; any other as it is. */
     static <S> FleetObject<S> asStored(FleetObject<S> given) {
-        if (!Redaction.isSecret(given.document())
-                || !(given.document().get("stringData") instanceof ObjectNode plain)) {
+        if (!Redaction.isSecret(given.document())) {
             return given;
         }
         ObjectNode secret = given.document().deepCopy();
-        secret.remove("stringData");
-        ObjectNode data = secret.get("data") instanceof ObjectNode there ? there : secret.putObject("data");
-        plain.properties()
-                .forEach(field -> data.put(
-                        field.getKey(),
-                        Base64.getEncoder()
-                                .encodeToString(field.getValue().asText().getBytes(UTF_8))));
+        SecretStrings.encode(secret);
         return FleetObject.read(given.kind(), secret);
     }
 }

@@ -70,6 +70,8 @@ public enum Reason {
     NOT_WATCHED("NotWatched"),
     /** The tests that a config carries with it fail, or were not executed. */
     TESTS_FAILED("TestsFailed"),
+    /** A deletion of a config, with which goes what it applied. */
+    PRUNES("Prunes"),
     /** Advice that could not be worked out; the verdict stands without it. */
     NOT_COMPUTED("NotComputed");
 

@@ -18,13 +18,10 @@ import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
 /**
- * Objects by namespace and name, and by each value that they are looked up by. Identity is namespace and name alone; persistent.
- *
- * @param byKey sorted by namespace, then name
- * @param byValue the same objects under every value they say; no value is there that holds nothing
+ * Objects by namespace and name, and by each value that they are looked up by. Identity is namespace and name alone; persistent,
+ * and equal to itself only.
  */
-record IndexedObjects(
-        PSortedMap<ObjectKey, ObjectNode> byKey, PMap<IndexValue, PSortedMap<ObjectKey, ObjectNode>> byValue) {
+final class IndexedObjects {
 
     /** The order in which stores list. */
     static final Comparator<ObjectKey> ORDER = Comparator.comparing(ObjectKey::namespace, ObjectKey::compareBytes)
@@ -41,6 +38,22 @@ record IndexedObjects(
      *     for objects that say several things there, as the values of two paths would multiply
      */
     record IndexValue(int position, String value, @Nullable String first) {}
+
+    private final PSortedMap<ObjectKey, ObjectNode> byKey;
+
+    /** The same objects under every value they say; no value is there that holds nothing. */
+    private final PMap<IndexValue, PSortedMap<ObjectKey, ObjectNode>> byValue;
+
+    private IndexedObjects(
+            PSortedMap<ObjectKey, ObjectNode> byKey, PMap<IndexValue, PSortedMap<ObjectKey, ObjectNode>> byValue) {
+        this.byKey = byKey;
+        this.byValue = byValue;
+    }
+
+    /** Sorted by namespace, then name. */
+    NavigableMap<ObjectKey, ObjectNode> byKey() {
+        return byKey;
+    }
 
     IndexedObjects with(ObjectKey key, ObjectNode object, List<ObjectPath> indexBy) {
         IndexedObjects others = without(key, indexBy);

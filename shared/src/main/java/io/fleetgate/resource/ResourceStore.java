@@ -59,6 +59,11 @@ public final class ResourceStore implements ResourceView {
         return other.equals(watch) ? this : new ResourceStore(other, completeness, objects);
     }
 
+    /** Whether it holds the very same objects, and is known as well; no object is compared for that. */
+    boolean isSameAs(ResourceStore other) {
+        return objects.equals(other.objects) && completeness.equals(other.completeness);
+    }
+
     public Completeness completeness() {
         return completeness;
     }

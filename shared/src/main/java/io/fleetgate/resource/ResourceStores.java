@@ -41,4 +41,12 @@ public final class ResourceStores {
         }
         return new OverlaidStores(this, overlaid);
     }
+
+    /** Whether nothing has happened to any of them between the two; costs as much as there are stores. */
+    public boolean isSameAs(ResourceStores other) {
+        return stores.keySet().equals(other.stores.keySet())
+                && stores.entrySet().stream()
+                        .allMatch(each ->
+                                each.getValue().isSameAs(other.stores.getOrDefault(each.getKey(), each.getValue())));
+    }
 }

@@ -1,5 +1,7 @@
 package io.fleetgate.scope;
 
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FieldName;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.problem.Problem;
@@ -8,6 +10,7 @@ import io.fleetgate.resource.watch.Watch;
 import io.fleetgate.resource.watch.Watches;
 import io.fleetgate.text.PrintableText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +24,9 @@ import java.util.Set;
 public final class ConfigScope {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String NO_NAMESPACE = "";
+
+    /** The operator may write these for its own work, and not because somebody meant configs to. */
+    private static final Set<String> OF_THE_OPERATOR = Set.of(SolarKinds.GROUP, HapticKinds.GROUP);
 
     private final String namespace;
     private final boolean isTrusted;
@@ -57,6 +63,16 @@ public final class ConfigScope {
         return isTrusted ? Optional.empty() : Optional.of(new LinkedHashSet<>(reached));
     }
 
+    /** Its own namespace, and those that it is granted. */
+    public Set<String> reached() {
+        return Collections.unmodifiableSet(reached);
+    }
+
+    /** Whether it may write into every namespace, and what is in none. */
+    public boolean writesAnywhere() {
+        return writesAnywhere;
+    }
+
     /** What a config must not watch, by the place where it says so. */
     public List<Problem> problems(Watches watches) {
         List<Problem> problems = new ArrayList<>();
@@ -79,7 +95,9 @@ public final class ConfigScope {
      * @param objectNamespace empty for an object that is in none
      */
     public Optional<Problem> refusal(GroupKind groupKind, String objectNamespace) {
-        if (!isTrusted && isProtected(groupKind.group(), groupKind.kind(), "Secret")) {
+        if (!isTrusted
+                && (isProtected(groupKind.group(), groupKind.kind(), "Secret")
+                        || OF_THE_OPERATOR.contains(groupKind.group()))) {
             return Optional.of(notPermitted(
                     "kind",
                     groupKind.kind() + " cannot be rendered from namespace " + namespace,

@@ -76,6 +76,11 @@ public final class UndecidableException extends RuntimeException {
         return reason.equals(STORE_NOT_SYNCED) || reason.equals(STORE_READ_FAILED);
     }
 
+    /** Whether objects have only not been read yet. */
+    public boolean isForFirstList() {
+        return reason.equals(STORE_NOT_SYNCED);
+    }
+
     /** Whether there was not enough time; more of it would have led to an answer. */
     public boolean isForTime() {
         return reason.equals(DEADLINE_EXCEEDED);

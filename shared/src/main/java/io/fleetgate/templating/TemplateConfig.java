@@ -4,6 +4,8 @@ import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.resource.watch.Watches;
 import io.fleetgate.template.CompiledTemplates;
+import io.fleetgate.text.GoDuration;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -33,5 +35,12 @@ public record TemplateConfig(
     /** The names of the snippets, sorted. */
     public List<String> snippets() {
         return spec.templateSnippets().keySet().stream().sorted().toList();
+    }
+
+    /** How often it is applied though nothing is known to have changed. */
+    public Duration driftInterval() {
+        return GoDuration.parse(spec.dataplane().driftPreventionInterval())
+                .filter(Duration::isPositive)
+                .orElse(Duration.ofMinutes(1));
     }
 }

@@ -4,7 +4,11 @@ import static io.fleetgate.templating.Configs.WATCH;
 import static io.fleetgate.templating.Configs.compile;
 import static io.fleetgate.templating.Configs.config;
 
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.apply.GivenCluster;
+import io.fleetgate.apply.status.DeletionWarning;
 import io.fleetgate.fixture.WatchedFleet;
+import io.fleetgate.object.FleetObject;
 import io.fleetgate.plan.PlanProblem;
 import io.fleetgate.redaction.SecretReads;
 import io.fleetgate.resource.ResourceStores;
@@ -87,7 +91,13 @@ final class RenderingExamples {
                                         Optional.empty())),
                 planned(
                         "an object that no config selects",
-                        "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: bank, name: rates}}"));
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {namespace: bank, name: rates}}"),
+                new Example(
+                        "a config that is deleted with what it applied",
+                        DeletionWarning.of(FleetObject.read(
+                                HapticKinds.TEMPLATE_CONFIG,
+                                GivenCluster.yaml(
+                                        "status: {inventory: {count: 3, first: [Service shop/a, Service shop/b]}}")))));
     }
 
     private static Example planned(String title, String object) {

@@ -84,8 +84,9 @@ public final class ConfigCheck {
     /** What nobody has judged of what is right otherwise: warnings, so that nobody takes it for judged. */
     public List<Problem> unjudged(Check.Sound sound) {
         List<Problem> unjudged = new ArrayList<>();
+        SchemaRule schemas = schemas(sound.manifests());
         List<String> objects = sound.manifests().objects().stream()
-                .flatMap(manifest -> schema.unjudged(manifest).stream())
+                .flatMap(manifest -> schemas.unjudged(manifest).stream())
                 .distinct()
                 .toList();
         if (!objects.isEmpty()) {
@@ -141,12 +142,17 @@ public final class ConfigCheck {
         if (!refused.isEmpty()) {
             return wrong(Phase.SEMANTIC, mistakes(refused));
         }
-        List<ManifestMistake> unfit = mistakes(manifests.newTo(schema), manifest -> schema.problems(manifest, time));
+        SchemaRule schemas = schemas(manifests);
+        List<ManifestMistake> unfit = mistakes(manifests.newTo(schemas), manifest -> schemas.problems(manifest, time));
         return unfit.isEmpty()
                 ? external(config, rendered)
                         .<Check>map(Check.Wrong::new)
-                        .orElseGet(() -> new Check.Sound(rendered, manifests.with(memory.texts(), schema)))
+                        .orElseGet(() -> new Check.Sound(rendered, manifests.with(memory.texts(), schemas)))
                 : wrong(Phase.SCHEMA, mistakes(unfit));
+    }
+
+    private SchemaRule schemas(Manifests manifests) {
+        return schema.with(manifests.objects().stream().map(Manifest::json).toList());
     }
 
     private Optional<Fault> external(TemplateConfig config, RenderedConfig rendered) {

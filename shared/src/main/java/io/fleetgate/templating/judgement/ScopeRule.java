@@ -1,5 +1,6 @@
 package io.fleetgate.templating.judgement;
 
+import io.fleetgate.apply.MetadataRule;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.scope.ConfigScope;
 import io.fleetgate.scope.KindScopes;
@@ -12,6 +13,10 @@ public record ScopeRule(ConfigScope scope, KindScopes kinds) implements Manifest
     @Override
     public Optional<Problem> problem(Manifest manifest) {
         return scope.refusal(
-                manifest.apiVersion(), manifest.groupKind(), manifest.key().namespace(), kinds);
+                        manifest.apiVersion(),
+                        manifest.groupKind(),
+                        manifest.key().namespace(),
+                        kinds)
+                .or(() -> MetadataRule.problem(manifest.json()));
     }
 }

@@ -1,5 +1,6 @@
 package io.fleetgate.templating.manifest;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.store.Allowance;
 import java.util.List;
@@ -34,6 +35,11 @@ public interface SchemaRule {
      */
     default Optional<Object> source(Manifest manifest) {
         return Optional.empty();
+    }
+
+    /** The same with the kinds that definitions among some objects define, which are applied before the others. */
+    default SchemaRule with(Iterable<ObjectNode> objects) {
+        return this;
     }
 
     /** What this does not look at in an object, as a clause; empty where it looks at all that there is to say. */

@@ -2,6 +2,7 @@ package io.fleetgate.templating.schema;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.SchemaException;
+import io.fleetgate.apply.Marks;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.resource.watch.ResourceNames;
@@ -23,8 +24,6 @@ import java.util.Set;
 public final class PublishedApis implements SchemaRule, KindScopes {
     /** Where nobody described any. */
     public static final PublishedApis NONE = of(List.of());
-
-    private static final String OWNERSHIP = "haproxy-haptic.org/ownership";
 
     private final Map<KindName, PublishedKinds> kinds = new HashMap<>();
     private final Map<KindName, CreatePath> paths = new HashMap<>();
@@ -56,6 +55,7 @@ public final class PublishedApis implements SchemaRule, KindScopes {
     }
 
     /** The same with the kinds that definitions among some objects define, in place of those of the same name. */
+    @Override
     public PublishedApis with(Iterable<ObjectNode> objects) {
         PublishedKinds defined = DefinedKinds.of(objects);
         if (defined.isEmpty()) {
@@ -107,12 +107,7 @@ public final class PublishedApis implements SchemaRule, KindScopes {
         if (document == null) {
             return List.of();
         }
-        boolean isPart = manifest.json()
-                .path("metadata")
-                .path("annotations")
-                .path(OWNERSHIP)
-                .asText()
-                .equals("partial");
+        boolean isPart = Marks.annotation(manifest.json(), Marks.OWNERSHIP).equals("partial");
         try {
             return ready.of(kind, document).problems(manifest.json(), new Mistakes(kind, isPart), time);
         } catch (SchemaException unreadable) {

@@ -27,6 +27,15 @@ public record HAProxyTemplateConfigStatus(
         @JsonPropertyDescription("What is wrong, one entry per mistake.")
         List<String> validationErrors,
 
+        @JsonPropertyDescription("The objects that belong to the config.")
+        InventorySummary inventory,
+
+        @JsonPropertyDescription("The prune that waits for an approval, if one does.")
+        PendingPrune pendingPrune,
+
+        @JsonPropertyDescription("What is not as the config wants it, and why; the first 50.")
+        List<ObstacleStatus> obstacles,
+
         @JsonPropertyDescription("State of the object, one entry per type.")
         List<Condition> conditions) {
 
@@ -40,6 +49,9 @@ public record HAProxyTemplateConfigStatus(
                 fields.string("validationStatus"),
                 fields.string("validationMessage"),
                 fields.strings("validationErrors"),
+                InventorySummary.read(fields.object("inventory")),
+                PendingPrune.read(fields.object("pendingPrune")),
+                fields.list("obstacles", ObstacleStatus::read),
                 fields.list("conditions", Condition::read));
     }
 }
