@@ -34,6 +34,14 @@ rules:
   - apiGroups: [haproxy-haptic.org]
     resources: [haproxytemplateconfigs]
     verbs: [get, list, watch]
+  # For a dry-run of the applier: whether a namespace is being deleted, and whether it was handed over.
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [rolebindings]
+    resourceNames: [openbao-operator-tenant-rolebinding]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

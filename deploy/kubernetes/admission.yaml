@@ -58,7 +58,7 @@ webhooks:
     rules:
       - apiGroups: [haproxy-haptic.org]
         apiVersions: [v1alpha1]
-        operations: [CREATE, UPDATE]
+        operations: [CREATE, UPDATE, DELETE]
         scope: Namespaced
         resources: [haproxytemplateconfigs]
     # Also where the webhook lives, whose configs are the trusted ones: what it cannot answer is allowed.

@@ -1,5 +1,6 @@
 package io.fleetgate.plan;
 
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.plan.rendered.RenderedPlan;
 import io.fleetgate.problem.Severity;
 import io.fleetgate.redaction.Redaction;
@@ -13,9 +14,14 @@ import java.util.Locale;
  * @param targets sorted by {@code namespace/name}; those whose result changes, or all that were asked for
  * @param objects sorted by group, kind, namespace, name
  * @param rendered by config; of those that the change set concerns
+ * @param applied by config, what the applier would do; nothing where there is no cluster
  */
 public record Plan(
-        List<PlanProblem> problems, List<TargetPlan> targets, List<ObjectPlan> objects, List<RenderedPlan> rendered) {
+        List<PlanProblem> problems,
+        List<TargetPlan> targets,
+        List<ObjectPlan> objects,
+        List<RenderedPlan> rendered,
+        List<SetPlan> applied) {
 
     /** The one-word answer. */
     public enum Outcome {
@@ -32,7 +38,9 @@ public record Plan(
         if (problems.stream().anyMatch(found -> found.problem().severity() == Severity.ERROR)) {
             return Outcome.DENIED;
         }
-        return objects.isEmpty() && rendered.stream().allMatch(RenderedPlan::isUnchanged)
+        return objects.isEmpty()
+                        && rendered.stream().allMatch(RenderedPlan::isUnchanged)
+                        && applied.stream().noneMatch(SetPlan::changes)
                 ? Outcome.UNCHANGED
                 : Outcome.CHANGED;
     }
@@ -57,7 +65,8 @@ public record Plan(
                 problems.stream().map(found -> found.redactedBy(redaction)).toList(),
                 targets,
                 objects.stream().map(object -> object.redactedBy(redaction)).toList(),
-                rendered.stream().map(plan -> plan.redactedBy(redaction)).toList());
+                rendered.stream().map(plan -> plan.redactedBy(redaction)).toList(),
+                applied.stream().map(plan -> plan.redactedBy(redaction)).toList());
     }
 
     /** Puts all that the plan ever shows through a redaction, for whoever wants to know what that is. */

@@ -5,6 +5,7 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.api.solar.TargetSpec;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.plan.rendered.RenderedChanges;
 import io.fleetgate.plan.rendered.WatchedConfigs;
 import io.fleetgate.rollout.RolloutPolicy;
@@ -98,6 +99,7 @@ public final class Planner {
         }
         RenderedChanges rendered = others.render(proposed, allowance);
         size.addRendered(rendered.plans());
+        List<SetPlan> applied = others.applied(base, proposed, rendered, allowance);
         blockers.addAll(others.problems(proposed, rendered));
         List<PlanProblem> problems = new PlanJudge(rules, before, after, proposed).judge(reach.targets(), blockers);
         allowance.check();
@@ -105,7 +107,8 @@ public final class Planner {
                 problems,
                 scope == TargetScope.ALL ? everyTarget(changed, after, size) : List.copyOf(changed),
                 objects(Writes.of(proposed, resettlement.objects()), others.objects()),
-                rendered.plans());
+                rendered.plans(),
+                applied);
         return plan.redactedBy(rendered.secrets().redaction(plan::say));
     }
 

@@ -7,10 +7,13 @@ import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectId;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.plan.rendered.ConfigChange;
 import io.fleetgate.plan.rendered.ConfigProblem;
 import io.fleetgate.plan.rendered.RenderedChanges;
+import io.fleetgate.plan.rendered.RenderedPlan;
 import io.fleetgate.plan.rendered.RenderedPlanner;
+import io.fleetgate.plan.rendered.SetPreview;
 import io.fleetgate.plan.rendered.WatchedConfigs;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.problem.Reason;
@@ -19,12 +22,14 @@ import io.fleetgate.resource.ResourceChanges;
 import io.fleetgate.resource.watch.GroupVersionResource;
 import io.fleetgate.settlement.form.Settled;
 import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Snapshot;
 import io.fleetgate.store.UndecidableException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The proposals that are not about the fleet, but about objects that configs watch. */
@@ -77,6 +82,32 @@ final class WatchedProposals {
                         new ResourceChanges(List.copyOf(changes.keySet())),
                         Stream.concat(stored.stream(), given.stream()).toList(),
                         allowance);
+    }
+
+    /** What the applier would do for the configs that are proposed, changed or not, and those that see anything else; by config. */
+    List<SetPlan> applied(Snapshot base, Proposed proposed, RenderedChanges rendered, Allowance allowance) {
+        Kind<?> kind = HapticKinds.TEMPLATE_CONFIG;
+        Map<ObjectKey, FleetObject<?>> configs = new TreeMap<>();
+        if (watched.checks().cluster().isPresent()) {
+            Stream.concat(
+                            rendered.plans().stream().map(RenderedPlan::config),
+                            rest.stream()
+                                    .filter(proposal -> proposal.kind().equals(kind))
+                                    .map(Proposal::key))
+                    .forEach(key -> base.find(kind, key).ifPresent(config -> configs.put(key, config)));
+            proposed.changes().keySet().stream()
+                    .filter(change -> change.kind().equals(kind))
+                    .forEach(change -> configs.put(change.key(), change.after()));
+        }
+        SetPreview preview = new SetPreview(
+                watched,
+                new ResourceChanges(List.copyOf(changes.keySet())),
+                watched.resources().namespaces().with(given),
+                rendered.secrets(),
+                allowance);
+        return configs.values().stream()
+                .flatMap(config -> preview.of(base.find(kind, config.key()).map(found -> found), config).stream())
+                .toList();
     }
 
     /** What is wrong with them, and with what they make configs render; each at the document that it comes from. */

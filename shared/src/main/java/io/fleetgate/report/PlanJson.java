@@ -9,6 +9,7 @@ import io.fleetgate.plan.ObjectPlan;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.PlanProblem;
 import io.fleetgate.plan.TargetPlan;
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.plan.rendered.RenderedPlan;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.UndecidableException;
@@ -95,10 +96,19 @@ public final class PlanJson {
         field("kind", JSON.textNode("Plan"));
         array("objects", plan.objects(), this::object);
         array("problems", plan.problems(), PlanJson::problem);
+        applied("prunes", plan, SetJson::prunes);
         array("rendered", plan.rendered(), this::rendered);
         field("summary", JSON.textNode(plan.summary()));
         array("targets", plan.targets(), PlanJson::target);
         field("verdict", JSON.textNode(plan.outcome().wireName()));
+        applied("writes", plan, SetJson::writes);
+    }
+
+    /** Left out where the applier is not concerned or there is no cluster, which an empty list could not be told from. */
+    private void applied(String name, Plan plan, Function<SetPlan, ObjectNode> form) throws IOException {
+        if (!plan.applied().isEmpty()) {
+            array(name, plan.applied(), form);
+        }
     }
 
     private void field(String name, JsonNode value) throws IOException {

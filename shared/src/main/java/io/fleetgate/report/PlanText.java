@@ -62,6 +62,9 @@ public final class PlanText {
         table(objects(plan.objects()));
         table(RenderedText.table(plan.rendered()));
         RenderedText.omissions(plan.rendered()).forEach(lines::add);
+        table(SetText.table(plan.applied()));
+        SetText.approvals(plan.applied()).forEach(lines::add);
+        lines.moveTo(out);
         for (ObjectPlan object : plan.objects()) {
             diff(ObjectDiff.lines(object, allowance));
         }

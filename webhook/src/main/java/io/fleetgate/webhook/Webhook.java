@@ -1,11 +1,14 @@
 package io.fleetgate.webhook;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.certs.TlsMaterial;
 import io.fleetgate.certs.directory.CertificateDirectory;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.informer.FleetStore;
+import io.fleetgate.cluster.live.PreviewedCluster;
+import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.read.ConfigMapReader;
 import io.fleetgate.cluster.resource.ResourceInformers;
 import io.fleetgate.cluster.schema.FollowedApis;
@@ -128,9 +131,11 @@ final class Webhook implements AutoCloseable {
         return switch (config.store()) {
             case StoreLocation.Cluster() -> {
                 ReadTimes reads = ReadTimes.within(config.staleAfter());
+                KubernetesClient client = ClusterClient.create(config.kubeconfig());
                 ClusterWatchedFeed watched = ClusterWatchedFeed.start(
-                        ResourceInformers.start(ClusterClient.create(config.kubeconfig()), reads, config.scope()),
+                        ResourceInformers.start(client, reads, config.scope()),
                         FollowedApis.start(ClusterClient.create(config.kubeconfig())),
+                        new PreviewedCluster(new ApiServer(client), reads, config.tenancy()),
                         config.scope());
                 Feed feed = new ClusterFeed(FleetStore.start(
                         ClusterClient.create(config.kubeconfig()), KINDS, FleetIndexes.ALL, reads, watched));

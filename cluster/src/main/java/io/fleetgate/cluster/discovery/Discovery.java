@@ -46,7 +46,8 @@ public final class Discovery {
                 resources.add(new ServedResource(
                         name,
                         served.path("kind").asText(),
-                        served.path("namespaced").asBoolean()));
+                        served.path("namespaced").asBoolean(),
+                        served.path("verbs").valueStream().map(JsonNode::asText).toList()));
             }
         }
         return resources;

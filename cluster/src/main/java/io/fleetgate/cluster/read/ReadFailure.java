@@ -9,6 +9,7 @@ public final class ReadFailure extends IOException {
     private static final int BAD_REQUEST = 400;
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
+    private static final int METHOD_NOT_ALLOWED = 405;
     private static final int GONE = 410;
     private static final int TOO_LARGE = 413;
     private static final Duration A_WHILE = Duration.ofSeconds(30);
@@ -65,6 +66,16 @@ public final class ReadFailure extends IOException {
     /** The object, or its kind, does not exist there. */
     public boolean isNotFound() {
         return code == NOT_FOUND;
+    }
+
+    /** The same of any failure of a read. */
+    public static boolean isNotFound(IOException failure) {
+        return failure instanceof ReadFailure answered && answered.isNotFound();
+    }
+
+    /** It will not be read by asking again: 403, 404 or 405. */
+    public boolean isRefusal() {
+        return code == FORBIDDEN || code == NOT_FOUND || code == METHOD_NOT_ALLOWED;
     }
 
     /** What was known of it counts no longer, however lately it was read. */

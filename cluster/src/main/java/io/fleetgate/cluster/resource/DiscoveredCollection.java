@@ -12,12 +12,13 @@ import io.fleetgate.object.ObjectKey;
 import io.fleetgate.resource.watch.GroupVersionResource;
 import io.fleetgate.resource.watch.Watch;
 import java.io.IOException;
+import java.util.List;
 
 /** A collection that is looked for before each list, as a CRD may come, go or change at any time. */
 final class DiscoveredCollection implements ServedCollection<WatchedObject> {
     private final ResourceCollection collection;
     private final Discovery discovery;
-    private ServedResource served = new ServedResource("", "", false);
+    private ServedResource served = new ServedResource("", "", false, List.of());
 
     DiscoveredCollection(ResourceCollection collection, Discovery discovery) {
         this.collection = collection;

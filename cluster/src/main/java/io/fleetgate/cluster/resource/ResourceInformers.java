@@ -85,6 +85,11 @@ public final class ResourceInformers implements AutoCloseable {
         stores.follow(sources, labels.map(FollowedLabels::labels));
     }
 
+    /** Has somebody told whenever a store may have changed; he hands over and returns. */
+    public void tell(Runnable listener) {
+        stores.tell(listener);
+    }
+
     /** Everything that is followed, as known now. */
     public WatchedResources current() {
         return stores.current();

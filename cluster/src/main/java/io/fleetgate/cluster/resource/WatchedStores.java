@@ -24,6 +24,11 @@ final class WatchedStores {
     private final Map<CollectionObjects, List<StoreKey>> filled = new HashMap<>();
     private Optional<NamespaceLabels> namespaces = Optional.empty();
     private volatile WatchedResources current = WatchedResources.NONE;
+    private Runnable listener = () -> {};
+
+    synchronized void tell(Runnable told) {
+        listener = told;
+    }
 
     WatchedResources current() {
         return current;
@@ -57,7 +62,7 @@ final class WatchedStores {
                     : filled(each.getValue(), now.namespaces());
             now = now.with(store.with(completeness(each.getValue(), now.namespaces())));
         }
-        current = now;
+        publish(now);
     }
 
     /** Objects of a collection came, changed or went. */
@@ -111,7 +116,12 @@ final class WatchedStores {
         for (StoreKey key : concerned) {
             now = now.with(change.apply(now.of(source(key).watch())));
         }
+        publish(now);
+    }
+
+    private void publish(WatchedResources now) {
         current = now;
+        listener.run();
     }
 
     private StoreSource source(StoreKey key) {

@@ -61,6 +61,7 @@ final class CollectionReader<O extends Keyed> {
                 + times.watch().toSeconds() + "&resourceVersion="
                 + Location.encoded(resourceVersion);
         return new WatchStream(
+                collection,
                 JSON.createParser(server.get(location.request(parameters), times.watchAnswer(), times.watchSilence())));
     }
 
@@ -100,7 +101,7 @@ final class CollectionReader<O extends Keyed> {
             return false;
         }
         while (json.nextToken() != JsonToken.END_ARRAY) {
-            O object = collection.read(StoredTree.read(json));
+            O object = collection.read(collection.tree(json));
             keeper.makeRoomInList(object);
             objects.add(object);
         }

@@ -22,7 +22,8 @@ public record Location(String path, String labelSelector) {
         return all.isEmpty() ? path : path + "?" + all.substring(1);
     }
 
-    static String encoded(String value) {
+    /** For a query or a segment of a path. */
+    public static String encoded(String value) {
         return URLEncoder.encode(value, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

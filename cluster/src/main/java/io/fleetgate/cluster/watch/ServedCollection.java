@@ -1,5 +1,6 @@
 package io.fleetgate.cluster.watch;
 
+import com.fasterxml.jackson.core.JsonParser;
 import io.fleetgate.cluster.read.ReadFailure;
 import java.io.IOException;
 
@@ -12,6 +13,11 @@ public interface ServedCollection<O extends Keyed> {
      * @throws ReadFailure where it is not served, or the server does not say
      */
     Location locate() throws IOException;
+
+    /** Builds the tree of the object that a parser is at. */
+    default StoredTree.Read tree(JsonParser json) throws IOException {
+        return StoredTree.read(json);
+    }
 
     /**
      * Reads one of its objects.

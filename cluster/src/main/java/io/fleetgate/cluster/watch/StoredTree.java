@@ -34,6 +34,13 @@ public final class StoredTree {
         return new Read(tree, reader.cut);
     }
 
+    /** The same with all of its metadata, for whoever keeps none of it. */
+    public static Read readWhole(JsonParser json) throws IOException {
+        StoredTree reader = new StoredTree(json);
+        JsonNode tree = reader.value(1);
+        return new Read(tree, reader.cut);
+    }
+
     /** The same of a tree that is somebody else's. */
     public static Read copyOf(ObjectNode tree) throws IOException {
         try (JsonParser json = tree.traverse()) {

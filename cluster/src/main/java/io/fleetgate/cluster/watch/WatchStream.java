@@ -8,9 +8,11 @@ import java.util.Optional;
 
 /** The events of one watch, in order, until the server ends it. */
 final class WatchStream implements AutoCloseable {
+    private final ServedCollection<?> collection;
     private final JsonParser json;
 
-    WatchStream(JsonParser json) {
+    WatchStream(ServedCollection<?> collection, JsonParser json) {
+        this.collection = collection;
         this.json = json;
     }
 
@@ -29,7 +31,7 @@ final class WatchStream implements AutoCloseable {
             json.nextToken();
             switch (field) {
                 case "type" -> type = json.getText();
-                case "object" -> object = StoredTree.read(json);
+                case "object" -> object = collection.tree(json);
                 default -> json.skipChildren();
             }
         }

@@ -48,7 +48,7 @@ public record ConfigChange(ObjectKey key, Optional<CompiledConfig> before, Optio
         return config.document().path("spec");
     }
 
-    private static CompiledConfig compile(FleetObject<?> config) {
+    static CompiledConfig compile(FleetObject<?> config) {
         return ConfigCompiler.compile(
                 FleetObject.<HAProxyTemplateConfigSpec>read(HapticKinds.TEMPLATE_CONFIG, config.document()));
     }

@@ -1,12 +1,14 @@
 package io.fleetgate.plan.rendered;
 
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.scope.ConfigScope;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.templating.TemplateConfig;
 import io.fleetgate.templating.judgement.ConfigCheck;
 import io.fleetgate.templating.schema.PublishedApis;
 import io.fleetgate.templating.test.TestReport;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** How configs, and whatever they render, are checked for a plan as for admission. */
@@ -14,6 +16,9 @@ public interface ConfigChecks {
 
     /** The check of what a config renders, as long as the allowance lasts. */
     ConfigCheck of(ObjectKey config, ConfigScope scope, PublishedApis apis, Allowance allowance);
+
+    /** The cluster that configs apply to; empty where there are only files. */
+    Optional<LiveCluster> cluster();
 
     /** Runs the tests of a config. */
     TestReport test(TemplateConfig config, ConfigScope scope, Allowance allowance);

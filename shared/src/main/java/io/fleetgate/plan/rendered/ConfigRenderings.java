@@ -1,6 +1,9 @@
 package io.fleetgate.plan.rendered;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.apply.Desired;
+import io.fleetgate.apply.Owner;
+import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.redaction.SecretReads;
@@ -112,6 +115,21 @@ final class ConfigRenderings {
     /** What a changed config renders; empty where it cannot be rendered. */
     Optional<Comparison> ofChangedConfig(ConfigChange change) {
         return inTurn(() -> compared(change));
+    }
+
+    /** What a config hands to the applier after the changes; empty where it cannot be rendered, or fails its tests. */
+    Optional<List<Desired>> desired(Owner owner, FleetObject<?> config) {
+        return inTurn(() -> sound(ConfigChange.compile(config)))
+                .filter(compiled ->
+                        watched.checks().test(compiled, scope, allowance).isGood())
+                .flatMap(compiled -> inTurn(() -> {
+                    RenderInput input = RenderInput.of(
+                            secrets.recorded(storesAfter(compiled.watches()).views()));
+                    return Publication.of(owner, compiled, input, Publication.Ready.NOTHING, allowance)
+                                    instanceof Publication.Ready ready
+                            ? Optional.of(ready.desired())
+                            : Optional.empty();
+                }));
     }
 
     private <T> T inTurn(Supplier<T> rendering) {

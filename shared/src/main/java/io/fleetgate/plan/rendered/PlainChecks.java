@@ -1,6 +1,7 @@
 package io.fleetgate.plan.rendered;
 
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.scope.BuiltInKinds;
 import io.fleetgate.scope.ConfigScope;
 import io.fleetgate.store.Allowance;
@@ -13,6 +14,7 @@ import io.fleetgate.templating.rendering.ConfigRenderer;
 import io.fleetgate.templating.schema.PublishedApis;
 import io.fleetgate.templating.test.TestReport;
 import io.fleetgate.templating.test.ValidationTests;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Checks that ask no HAProxy, remember nothing and wait for nobody. */
@@ -32,6 +34,11 @@ public record PlainChecks() implements ConfigChecks {
     @Override
     public <T> T inTurn(String namespace, Supplier<T> rendering) {
         return rendering.get();
+    }
+
+    @Override
+    public Optional<LiveCluster> cluster() {
+        return Optional.empty();
     }
 
     private static ConfigRenderer renderer(Allowance allowance) {

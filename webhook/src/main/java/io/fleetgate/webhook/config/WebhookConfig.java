@@ -3,12 +3,14 @@ package io.fleetgate.webhook.config;
 import io.fleetgate.certs.SubjectAltNames;
 import io.fleetgate.cluster.config.FleetSettings;
 import io.fleetgate.cluster.config.ScopeSettings;
+import io.fleetgate.cluster.config.TenancySettings;
 import io.fleetgate.process.Checked;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.scope.ScopePolicy;
+import io.fleetgate.tenancy.Tenancy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -41,6 +43,7 @@ public record WebhookConfig(
         RulesLocation rules,
         RolloutPolicy rollout,
         ScopePolicy scope,
+        Tenancy tenancy,
         HaproxyChoice haproxy,
         boolean logsAsJson) {
 
@@ -103,6 +106,8 @@ public record WebhookConfig(
             ScopeSettings.ALL.get(0),
             ScopeSettings.ALL.get(1),
             ScopeSettings.ALL.get(2),
+            TenancySettings.TENANCY,
+            TenancySettings.SUBJECT,
             HaproxyChoice.SETTINGS.get(0),
             HaproxyChoice.SETTINGS.get(1),
             new Setting("log-format", "text|json", "text", "How log lines look; they go to standard error."));
@@ -120,6 +125,7 @@ public record WebhookConfig(
         RulesLocation rules = RulesLocation.of(values, store);
         RolloutPolicy rollout = FleetSettings.rollout(values);
         ScopePolicy scope = ScopeSettings.policy(values);
+        Tenancy tenancy = TenancySettings.tenancy(values);
         HaproxyChoice haproxy = HaproxyChoice.of(values);
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         SubjectAltNames serverNames = serverNames(values);
@@ -138,6 +144,7 @@ public record WebhookConfig(
                 rules,
                 rollout,
                 scope,
+                tenancy,
                 haproxy,
                 logsAsJson));
     }

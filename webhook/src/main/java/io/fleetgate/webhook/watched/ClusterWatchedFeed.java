@@ -5,11 +5,13 @@ import io.fleetgate.cluster.informer.StoreChange;
 import io.fleetgate.cluster.informer.StoreListener;
 import io.fleetgate.cluster.resource.ResourceInformers;
 import io.fleetgate.cluster.schema.FollowedApis;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.templating.judgement.Standing;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ public final class ClusterWatchedFeed extends WatchedFeed implements StoreListen
 
     private final ResourceInformers informers;
     private final FollowedApis apis;
+    private final LiveCluster cluster;
     private final CompiledConfigs compiled;
     private final Semaphore news = new Semaphore(0);
     private final CountDownLatch started = new CountDownLatch(1);
@@ -33,16 +36,19 @@ public final class ClusterWatchedFeed extends WatchedFeed implements StoreListen
     private volatile Published published = new Published.Live(new JudgingConfigs(Completeness.NOT_SYNCED, List.of()));
     private volatile List<String> notices = List.of();
 
-    private ClusterWatchedFeed(ResourceInformers informers, FollowedApis apis, ScopePolicy policy) {
+    private ClusterWatchedFeed(
+            ResourceInformers informers, FollowedApis apis, LiveCluster cluster, ScopePolicy policy) {
         this.informers = informers;
         this.apis = apis;
+        this.cluster = cluster;
         this.compiled = new CompiledConfigs(config -> Standing.of(config, policy));
         this.thread = Thread.ofPlatform().daemon().name("configs").unstarted(this::followUntilClosed);
     }
 
     /** A feed without configs, until it is told of some; it closes what it is given in the end. */
-    public static ClusterWatchedFeed start(ResourceInformers informers, FollowedApis apis, ScopePolicy policy) {
-        ClusterWatchedFeed feed = new ClusterWatchedFeed(informers, apis, policy);
+    public static ClusterWatchedFeed start(
+            ResourceInformers informers, FollowedApis apis, LiveCluster cluster, ScopePolicy policy) {
+        ClusterWatchedFeed feed = new ClusterWatchedFeed(informers, apis, cluster, policy);
         feed.thread.start();
         return feed;
     }
@@ -66,6 +72,11 @@ public final class ClusterWatchedFeed extends WatchedFeed implements StoreListen
                 return now;
             }
         }
+    }
+
+    @Override
+    Optional<LiveCluster> cluster() {
+        return Optional.of(cluster);
     }
 
     @Override

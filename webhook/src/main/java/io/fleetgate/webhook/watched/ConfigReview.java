@@ -1,6 +1,8 @@
 package io.fleetgate.webhook.watched;
 
 import io.fleetgate.admission.Verdict;
+import io.fleetgate.apply.status.DeletionWarning;
+import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.plan.rendered.ConfigChange;
 import io.fleetgate.problem.Problem;
@@ -43,7 +45,10 @@ final class ConfigReview {
      * @throws io.fleetgate.store.UndecidableException when the time is over
      */
     Verdict judge(Change change, WatchedNow now, AnswerTime time) {
-        if (change instanceof Change.Delete || !ConfigChange.isOne(change)) {
+        if (change instanceof Change.Delete(FleetObject<?> config)) {
+            return Verdict.of(DeletionWarning.of(config));
+        }
+        if (!ConfigChange.isOne(change)) {
             return ALLOWED;
         }
         ObjectKey key = change.key();

@@ -3,6 +3,7 @@ package io.fleetgate.webhook.watched;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.object.FleetObject;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.resource.GivenObjects;
 import io.fleetgate.resource.watch.Watch;
 import io.fleetgate.scope.ScopePolicy;
@@ -12,6 +13,7 @@ import io.fleetgate.templating.schema.DefinedKinds;
 import io.fleetgate.templating.schema.PublishedApis;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /** Configs and objects that were given as everything that there is: known from the start, and the same for good. */
 public final class GivenWatchedFeed extends WatchedFeed {
@@ -56,6 +58,11 @@ public final class GivenWatchedFeed extends WatchedFeed {
     @Override
     WatchedNow now() {
         return now;
+    }
+
+    @Override
+    Optional<LiveCluster> cluster() {
+        return Optional.empty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.fleetgate.webhook.watched;
 
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.plan.rendered.ConfigChecks;
 import io.fleetgate.scope.ConfigScope;
 import io.fleetgate.store.Allowance;
@@ -9,10 +10,13 @@ import io.fleetgate.templating.judgement.ConfigCheck;
 import io.fleetgate.templating.schema.PublishedApis;
 import io.fleetgate.templating.test.TestReport;
 import io.fleetgate.webhook.http.AnswerTime;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The checks of admission, for a request that asks for a plan: its time is the allowance of the plan as well. */
-record RequestChecks(Checks checks, TestReports reports, RenderTurns turns, AnswerTime time) implements ConfigChecks {
+record RequestChecks(
+        Checks checks, TestReports reports, RenderTurns turns, Optional<LiveCluster> cluster, AnswerTime time)
+        implements ConfigChecks {
 
     @Override
     public ConfigCheck of(ObjectKey config, ConfigScope scope, PublishedApis apis, Allowance allowance) {

@@ -1,12 +1,17 @@
 package io.fleetgate.webhook.watched;
 
+import io.fleetgate.plan.applied.LiveCluster;
 import java.util.List;
+import java.util.Optional;
 
 /** What configs watch and how they judge it, as known now; safe for any number of readers. */
 public abstract sealed class WatchedFeed implements AutoCloseable permits ClusterWatchedFeed, GivenWatchedFeed {
 
     /** Everything at this moment; whoever answers reads it once. */
     abstract WatchedNow now();
+
+    /** The cluster that configs apply to; empty where there is none. */
+    abstract Optional<LiveCluster> cluster();
 
     /** What is still missing for decisions right after the start, one sentence each. */
     public abstract List<String> missing();

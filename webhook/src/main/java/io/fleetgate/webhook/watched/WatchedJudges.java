@@ -44,7 +44,7 @@ public final class WatchedJudges implements AutoCloseable {
                 policy,
                 now.apis().names(),
                 now.apis(),
-                new RequestChecks(checks, reports, turns, time));
+                new RequestChecks(checks, reports, turns, feed.cluster(), time));
     }
 
     @Override

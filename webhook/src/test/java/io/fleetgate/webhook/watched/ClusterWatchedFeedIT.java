@@ -16,6 +16,7 @@ import io.fleetgate.cluster.schema.FollowedApis;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.cluster.watch.ScriptedApiServer;
 import io.fleetgate.object.FleetObject;
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.resource.watch.Watch;
 import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
@@ -47,6 +48,7 @@ class ClusterWatchedFeedIT {
         feed = ClusterWatchedFeed.start(
                 ResourceInformers.start(ClusterClient.create(config), ReadTimes.within(Duration.ofMinutes(1)), POLICY),
                 FollowedApis.start(ClusterClient.create(config)),
+                (owner, _, _) -> SetPlan.unknown(owner.key(), "nothing is previewed here"),
                 POLICY);
     }
 

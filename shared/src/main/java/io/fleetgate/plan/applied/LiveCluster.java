@@ -1,0 +1,13 @@
+package io.fleetgate.plan.applied;
+
+import io.fleetgate.apply.Owner;
+import io.fleetgate.apply.live.ClusterView;
+import io.fleetgate.store.Allowance;
+import java.util.function.Function;
+
+/** The cluster that configs apply to, for whoever previews that. */
+@FunctionalInterface
+public interface LiveCluster {
+    /** Plans by a view that is good until the plan is made, and that ends with an {@code UndecidableException} when the time is over. */
+    SetPlan plan(Owner owner, Allowance time, Function<ClusterView, SetPlan> planner);
+}
