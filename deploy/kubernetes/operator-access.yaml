@@ -101,6 +101,32 @@ rules:
       - validatingwebhookconfigurations
     resourceNames: [fleetgate-watched]
     verbs: [get, create, patch, delete]
+  # A config is held until what it applied is gone,
+  - apiGroups: [haproxy-haptic.org]
+    resources:
+      - haproxytemplateconfigs
+    verbs: [patch]
+  # is told what has come of it,
+  - apiGroups: [haproxy-haptic.org]
+    resources:
+      - haproxytemplateconfigs/status
+    verbs: [patch]
+  # and is named as the owner that waits for its objects.
+  - apiGroups: [haproxy-haptic.org]
+    resources:
+      - haproxytemplateconfigs/finalizers
+    verbs: [update]
+  # What is in a namespace that is being deleted goes by itself.
+  - apiGroups: [""]
+    resources:
+      - namespaces
+    verbs: [get]
+  # A tenant's namespace is written into once it was handed over.
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources:
+      - rolebindings
+    resourceNames: [openbao-operator-tenant-rolebinding]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -142,6 +168,32 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
   name: fleetgate-operator-lease
+subjects:
+  - kind: ServiceAccount
+    name: fleetgate-operator
+    namespace: fleetgate-system
+---
+# What configs watch and apply: an administrator allows it, resource by resource, with ClusterRoles that have one of
+# the labels below (docs/applier.md). Its rules are filled in by the cluster.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: fleetgate-operator-configs
+aggregationRule:
+  clusterRoleSelectors:
+    - matchLabels:
+        fleetgate.io/aggregate-to-watched: "true"
+    - matchLabels:
+        fleetgate.io/aggregate-to-applied: "true"
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: fleetgate-operator-configs
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: fleetgate-operator-configs
 subjects:
   - kind: ServiceAccount
     name: fleetgate-operator

@@ -19,7 +19,6 @@ import io.fleetgate.operator.leader.Listeners;
 import io.fleetgate.operator.leader.OnlyReplica;
 import io.fleetgate.operator.leader.ReplicaIdentity;
 import io.fleetgate.operator.reconcile.StepLog;
-import io.fleetgate.operator.registration.Registrar;
 import io.fleetgate.process.ListenAddress;
 import java.io.IOException;
 import java.time.Instant;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 final class Operator implements AutoCloseable {
     private final Leadership leadership;
     private final FleetControllers controllers;
-    private final Optional<Registrar> registrar;
+    private final Optional<ConfigControllers> configs;
     private final HealthServer health;
     private final EventRecorder events;
 
@@ -62,15 +61,17 @@ final class Operator implements AutoCloseable {
                 metrics.registry());
         LeaderMetrics.addTo(metrics.registry(), leadership);
         controllers.send(events);
-        this.registrar = config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
-                ? Optional.of(registrar(config))
+        this.configs = config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
+                ? Optional.of(new ConfigControllers(config, controllers.gateway(), events, metrics.registry()))
                 : Optional.empty();
     }
 
     /** Serves health and takes part in the election; returns the address of the health server with its real port. */
     ListenAddress start() {
         ListenAddress address = health.start();
-        leadership.start(new Listeners(Stream.concat(Stream.of(controllers.leadershipListener()), registrar.stream())
+        leadership.start(new Listeners(Stream.concat(
+                        Stream.of(controllers.leadershipListener()),
+                        configs.stream().flatMap(ConfigControllers::leadershipListeners))
                 .toList()));
         return address;
     }
@@ -85,28 +86,24 @@ final class Operator implements AutoCloseable {
     public void close() {
         leadership.close();
         events.close();
-        registrar.ifPresent(Registrar::close);
+        configs.ifPresent(ConfigControllers::close);
         controllers.close();
         health.close();
     }
 
     private List<String> missing() {
-        return Stream.concat(controllers.missing().stream(), leadership.missing().stream())
+        return Stream.of(
+                        controllers.missing(),
+                        leadership.missing(),
+                        configs.map(ConfigControllers::missing).orElse(List.of()))
+                .flatMap(List::stream)
                 .toList();
     }
 
     private List<String> notices() {
         return Stream.concat(
-                        controllers.notices().stream(), registrar.stream().flatMap(parts -> parts.notices().stream()))
+                        controllers.notices().stream(), configs.stream().flatMap(parts -> parts.notices().stream()))
                 .toList();
-    }
-
-    private Registrar registrar(OperatorConfig config) throws IOException {
-        return Registrar.start(
-                () -> ClusterClient.create(config.kubeconfig()),
-                new Registrar.Settings(config.configScope(), PodNamespace.in(PodNamespace.FILE)),
-                ReadTimes.within(config.staleAfter()),
-                controllers::write);
     }
 
     private static Leadership leadership(OperatorConfig config, ReplicaIdentity replica) throws IOException {

@@ -5,6 +5,7 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.Kind;
 import io.fleetgate.reconcile.StepType;
 import io.fleetgate.registration.RegistrationDocument;
+import io.fleetgate.tenancy.Tenancy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -51,7 +52,23 @@ public final class OperatorAccess {
                     "patch",
                     "delete"));
 
-    private static final Set<Permission> WRITES = Stream.of(WRITING, List.of(EVENTS), REGISTERING)
+    private static final List<AccessRule> APPLYING = List.of(
+            ofConfigs("A config is held until what it applied is gone,", "", "patch"),
+            ofConfigs("is told what has come of it,", "/status", "patch"),
+            ofConfigs("and is named as the owner that waits for its objects.", "/finalizers", "update"),
+            new AccessRule(
+                    "What is in a namespace that is being deleted goes by itself.",
+                    "",
+                    List.of("namespaces"),
+                    List.of(),
+                    List.of("get")),
+            new AccessRule(
+                    "A tenant's namespace is written into once it was handed over.",
+                    "rbac.authorization.k8s.io",
+                    List.of("rolebindings"),
+                    List.of(Tenancy.Multi.MARKER),
+                    List.of("get")));
+    private static final Set<Permission> WRITES = Stream.of(WRITING, List.of(EVENTS), REGISTERING, APPLYING)
             .flatMap(List::stream)
             .flatMap(AccessRule::permissions)
             .collect(Collectors.toUnmodifiableSet());
@@ -60,7 +77,7 @@ public final class OperatorAccess {
 
     /** In every namespace. */
     public static List<AccessRule> everywhere() {
-        return Stream.of(List.of(READING), WRITING, List.of(EVENTS), REGISTERING)
+        return Stream.of(List.of(READING), WRITING, List.of(EVENTS), REGISTERING, APPLYING)
                 .flatMap(List::stream)
                 .toList();
     }
@@ -103,6 +120,15 @@ public final class OperatorAccess {
             case APPLY -> throw new IllegalArgumentException("nothing of the fleet is applied");
             case DELETE -> writing(type, "and removes it when it follows no more.", "", "delete");
         };
+    }
+
+    private static AccessRule ofConfigs(String purpose, String subresource, String verb) {
+        return new AccessRule(
+                purpose,
+                HapticKinds.GROUP,
+                List.of(HapticKinds.TEMPLATE_CONFIG.plural() + subresource),
+                List.of(),
+                List.of(verb));
     }
 
     private static AccessRule registering(String purpose, String name, String... verbs) {

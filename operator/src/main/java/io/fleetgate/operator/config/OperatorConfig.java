@@ -2,6 +2,7 @@ package io.fleetgate.operator.config;
 
 import io.fleetgate.cluster.config.FleetSettings;
 import io.fleetgate.cluster.config.ScopeSettings;
+import io.fleetgate.cluster.config.TenancySettings;
 import io.fleetgate.operator.gateway.WriteLimits;
 import io.fleetgate.operator.registry.TokenServers;
 import io.fleetgate.process.Checked;
@@ -10,6 +11,7 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.scope.ScopePolicy;
+import io.fleetgate.tenancy.Tenancy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,7 @@ import java.util.stream.Stream;
  * @param staleAfter how long a kind may not be known to be up to date before no decision is based on it
  * @param lease empty where this is the only replica
  * @param configScope how far HAProxyTemplateConfigs reach
+ * @param applyInterval between two passes over a config for which something happens all the time
  * @param resync how often every object is reconciled though nothing has changed
  * @param tokenServers which ones registries may name when tags are deleted; empty where tags are left to their registries
  */
@@ -36,6 +39,8 @@ public record OperatorConfig(
         Optional<LeaseConfig> lease,
         Scope scope,
         ScopePolicy configScope,
+        Tenancy tenancy,
+        Duration applyInterval,
         WriteLimits writes,
         Duration resync,
         RolloutPolicy rollout,
@@ -54,6 +59,11 @@ public record OperatorConfig(
     private static final Setting RESYNC = new Setting(
             "resync", "DURATION", "10m", "How often every object is reconciled though nothing has changed.");
 
+    private static final Setting APPLY_INTERVAL = new Setting(
+            "apply-interval",
+            "DURATION",
+            "1s",
+            "How often at most a config is rendered and applied while something changes for it all the time; deletions wait five times as long for more.");
     private static final Setting LOG_FORMAT =
             new Setting("log-format", "text|json", "text", "How log lines look; they go to standard error.");
 
@@ -63,6 +73,7 @@ public record OperatorConfig(
                     LeaseConfig.SETTINGS,
                     Scope.SETTINGS,
                     ScopeSettings.ALL,
+                    List.of(TenancySettings.TENANCY, TenancySettings.SUBJECT, APPLY_INTERVAL),
                     WriteSettings.ALL,
                     List.of(RESYNC, FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
                     TagSettings.ALL,
@@ -78,6 +89,8 @@ public record OperatorConfig(
         Optional<LeaseConfig> lease = LeaseConfig.of(values);
         Scope scope = Scope.of(values);
         ScopePolicy configScope = ScopeSettings.policy(values);
+        Tenancy tenancy = TenancySettings.tenancy(values);
+        Duration applyInterval = values.duration(APPLY_INTERVAL.name());
         WriteLimits writes = WriteSettings.limits(values);
         Duration resync = values.duration("resync");
         RolloutPolicy rollout = FleetSettings.rollout(values);
@@ -91,6 +104,8 @@ public record OperatorConfig(
                 lease,
                 scope,
                 configScope,
+                tenancy,
+                applyInterval,
                 writes,
                 resync,
                 rollout,

@@ -1,6 +1,7 @@
 package io.fleetgate.operator.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.condition.ConditionReason;
 import io.fleetgate.condition.ConditionType;
@@ -23,6 +24,7 @@ final class Flips {
         return status.path("conditions")
                 .valueStream()
                 .filter(condition -> !condition.has("lastTransitionTime") && !(isNewBinding && holds(condition)))
+                .filter(condition -> !(object.kind().equals(HapticKinds.TEMPLATE_CONFIG) && isIncidental(condition)))
                 .map(condition -> flip(Regarding.of(object), condition));
     }
 
@@ -41,6 +43,12 @@ final class Flips {
         return holds(condition) || HARMLESS.contains(reason)
                 ? Occurrence.normal(regarding, reason, type, note)
                 : Occurrence.warning(regarding, reason, type, note);
+    }
+
+    /** An object has only so many events, and that of a prune that waits for its approval has to be among them. */
+    private static boolean isIncidental(JsonNode condition) {
+        return Set.of("Withheld", "Pruned", "StatusPatched")
+                .contains(condition.path("reason").asText());
     }
 
     private static boolean holds(JsonNode condition) {

@@ -57,7 +57,10 @@ public sealed interface Outcome {
      * @param reason the API server's word for programs; empty where it gave none
      * @param message a sentence on one line, without the values that it was about
      */
-    record Refused(int status, String reason, String message) implements Outcome {}
+    record Refused(int status, String reason, String message) implements Outcome {
+        /** Our reason for a field that cannot change, for which the API server has none. */
+        public static final String IMMUTABLE = "Immutable";
+    }
 
     /** Nothing was done, because the API server has too much to do; it asks to be left alone for this long. */
     record Throttled(Duration retryAfter) implements Outcome {}

@@ -24,6 +24,10 @@ final class Places {
         this.free = all;
     }
 
+    int all() {
+        return all;
+    }
+
     /** Waits for a place, which has to be left again. */
     void take(boolean isReport) throws InterruptedException {
         lock.lockInterruptibly();

@@ -1,6 +1,8 @@
 package io.fleetgate.operator.gateway;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.apply.write.ObjectWrite;
+import io.fleetgate.cluster.live.ServedKind;
 import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.access.Permission;
 import io.fleetgate.operator.gateway.Outcome.Contender;
@@ -11,6 +13,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Carries out steps, each by one request; many threads may ask at the same time. Nothing is sent that the fence would not
@@ -93,6 +96,29 @@ public final class WriteGateway {
     }
 
     /**
+     * Sends one write of the applier, once and as it is. Whether it is permitted is up to the roles that an administrator has given for
+     * what configs apply; the observer is not told.
+     *
+     * @throws InterruptedException when interrupted; a write that was sent may then have been carried out
+     */
+    public Outcome perform(ObjectWrite write, ServedKind kind) throws InterruptedException {
+        places.take(write.address().isStatus());
+        try {
+            Outcome outcome =
+                    sendInTurn(ObjectRequests.of(write, kind), answer -> ObjectRequests.outcome(write, kind, answer));
+            metrics.count(write, outcome);
+            return outcome;
+        } finally {
+            places.leave();
+        }
+    }
+
+    /** How many writes may be under way. */
+    public int atOnce() {
+        return places.all();
+    }
+
+    /**
      * Sends nothing any more, and waits for the answers to what was sent.
      *
      * @return whether all of them came in time
@@ -119,17 +145,21 @@ public final class WriteGateway {
     }
 
     private Outcome send(Step.Write step, WriteRequest request) throws InterruptedException {
-        Outcome outcome = mayWrite() ? sendInTurn(step, request) : new Outcome.NotLeading();
+        Outcome outcome = sendInTurn(request, answer -> Outcomes.of(step, answer));
+        observe(step, outcome);
         metrics.count(step, outcome);
         return outcome;
     }
 
     /** The fence is asked once more, since one's turn may be a while in coming. */
-    private Outcome sendInTurn(Step.Write step, WriteRequest request) throws InterruptedException {
+    private Outcome sendInTurn(WriteRequest request, Function<Answer, Outcome> meaning) throws InterruptedException {
+        if (!mayWrite()) {
+            return new Outcome.NotLeading();
+        }
         pace.await();
         Duration left = left();
         return isEnough(left)
-                ? exchange(step, request, left.compareTo(LONGEST) < 0 ? left : LONGEST)
+                ? exchange(request, meaning, left.compareTo(LONGEST) < 0 ? left : LONGEST)
                 : new Outcome.NotLeading();
     }
 
@@ -145,13 +175,12 @@ public final class WriteGateway {
         return left.compareTo(SHORTEST) >= 0;
     }
 
-    private Outcome exchange(Step.Write step, WriteRequest request, Duration within) throws InterruptedException {
+    private Outcome exchange(WriteRequest request, Function<Answer, Outcome> meaning, Duration within)
+            throws InterruptedException {
         long start = System.nanoTime();
         metrics.sent();
         try {
-            Outcome outcome = Outcomes.of(step, exchange.send(request, within));
-            observe(step, outcome);
-            return outcome;
+            return meaning.apply(exchange.send(request, within));
         } catch (NoAnswer e) {
             return new Outcome.Unknown(e.why());
         } finally {

@@ -1,11 +1,13 @@
 package io.fleetgate.operator.gateway;
 
+import io.fleetgate.apply.write.ObjectWrite;
 import io.fleetgate.reconcile.Step;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -54,10 +56,21 @@ final class WriteMetrics {
     }
 
     void count(Step.Write step, Outcome outcome) {
+        count(verb(step), step.id().kind().name(), outcome);
+    }
+
+    void count(ObjectWrite write, Outcome outcome) {
+        count(
+                write.verb().name().toLowerCase(Locale.ROOT),
+                write.address().kind().kind(),
+                outcome);
+    }
+
+    private void count(String verb, String kind, Outcome outcome) {
         Counter.builder("fleetgate.operator.writes")
                 .description("Writes by what was written and what came of it.")
-                .tag("verb", verb(step))
-                .tag("kind", step.id().kind().name())
+                .tag("verb", verb)
+                .tag("kind", kind)
                 .tag("outcome", word(outcome))
                 .register(registry)
                 .increment();

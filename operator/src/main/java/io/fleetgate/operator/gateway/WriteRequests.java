@@ -2,6 +2,7 @@ package io.fleetgate.operator.gateway;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.apply.Marks;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectId;
@@ -13,12 +14,12 @@ import java.time.Instant;
 /** Says steps in the API server's terms. Every request but a creation names the one object that was decided about. */
 final class WriteRequests {
     /** The name under which the operator owns fields. */
-    static final String FIELD_MANAGER = "fleetgate-operator";
+    static final String FIELD_MANAGER = Marks.OPERATOR;
 
     private static final String MANAGED = "fieldManager=" + FIELD_MANAGER;
-    private static final String JSON = "application/json";
-    private static final String MERGE = "application/merge-patch+json";
-    private static final String APPLY = "application/apply-patch+yaml";
+    static final String JSON = "application/json";
+    static final String MERGE = "application/merge-patch+json";
+    static final String APPLY = "application/apply-patch+yaml";
 
     private WriteRequests() {}
 

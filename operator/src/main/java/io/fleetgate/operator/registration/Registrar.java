@@ -1,11 +1,8 @@
 package io.fleetgate.operator.registration;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fleetgate.api.haptic.HapticKinds;
-import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.cluster.informer.StoreChange;
 import io.fleetgate.cluster.read.ApiServer;
-import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.operator.coordinator.ConfigStore;
 import io.fleetgate.operator.gateway.Outcome;
 import io.fleetgate.operator.gateway.WriteGateway;
 import io.fleetgate.operator.leader.LeadershipListener;
@@ -19,20 +16,19 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what configs judge registered for as long as this replica leads: looks whenever there is another revision of a config, and
- * every minute in case somebody else has changed a registration. Owns the client.
+ * every minute in case somebody else has changed a registration.
  */
 public final class Registrar implements LeadershipListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Registrar.class);
     private static final Duration LOOK = Duration.ofMinutes(1);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    private final FleetStore configs;
+    private final ConfigStore configs;
     private final RegistrationLook look;
     private final Semaphore news = new Semaphore(0);
     private final ReentrantLock turn = new ReentrantLock();
@@ -53,9 +49,9 @@ public final class Registrar implements LeadershipListener, AutoCloseable {
         Outcome write(Step.Write step) throws InterruptedException;
     }
 
-    private Registrar(KubernetesClient client, Settings settings, ReadTimes reads, Writer writer) {
-        this.configs = FleetStore.start(client, HapticKinds.ALL, List.of(), reads, this::changed);
-        this.look = new RegistrationLook(new ApiServer(client), settings, writer);
+    private Registrar(ConfigStore configs, ApiServer server, Settings settings, Writer writer) {
+        this.configs = configs;
+        this.look = new RegistrationLook(server, settings, writer);
         this.thread = Thread.ofVirtual().name("registrar").unstarted(this::lookUntilClosed);
     }
 
@@ -71,10 +67,10 @@ public final class Registrar implements LeadershipListener, AutoCloseable {
         }
     }
 
-    /** Begins to read configs, and writes nothing before this replica leads. */
-    public static Registrar start(
-            Supplier<KubernetesClient> clients, Settings settings, ReadTimes reads, Writer writer) {
-        Registrar registrar = new Registrar(clients.get(), settings, reads, writer);
+    /** Writes nothing before this replica leads. */
+    public static Registrar start(ConfigStore configs, ApiServer server, Settings settings, Writer writer) {
+        Registrar registrar = new Registrar(configs, server, settings, writer);
+        configs.tell(registrar::changed);
         registrar.thread.start();
         return registrar;
     }
@@ -105,7 +101,6 @@ public final class Registrar implements LeadershipListener, AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        configs.close();
     }
 
     private void lookUntilClosed() {

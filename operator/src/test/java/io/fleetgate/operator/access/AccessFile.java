@@ -22,6 +22,22 @@ final class AccessFile {
                 namespace: fleetgate-system
             """;
 
+    private static final String FOR_CONFIGS = """
+            ---
+            # What configs watch and apply: an administrator allows it, resource by resource, with ClusterRoles that have one of
+            # the labels below (docs/applier.md). Its rules are filled in by the cluster.
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: ClusterRole
+            metadata:
+              name: fleetgate-operator-configs
+            aggregationRule:
+              clusterRoleSelectors:
+                - matchLabels:
+                    fleetgate.io/aggregate-to-watched: "true"
+                - matchLabels:
+                    fleetgate.io/aggregate-to-applied: "true"
+            """;
+
     private AccessFile() {}
 
     /**
@@ -65,11 +81,17 @@ final class AccessFile {
                         "Role",
                         NAME + "-lease",
                         "  namespace: " + NAMESPACE + "\n",
-                        OperatorAccess.besideTheLease(NAME));
+                        OperatorAccess.besideTheLease(NAME))
+                + FOR_CONFIGS
+                + binding("ClusterRole", NAME + "-configs", "");
     }
 
     private static String boundRole(String kind, String name, String namespace, List<AccessRule> rules) {
-        return role(kind, name, namespace, rules) + """
+        return role(kind, name, namespace, rules) + binding(kind, name, namespace);
+    }
+
+    private static String binding(String kind, String name, String namespace) {
+        return """
                 ---
                 apiVersion: rbac.authorization.k8s.io/v1
                 kind: %sBinding

@@ -8,6 +8,10 @@ public enum Fault {
     CONFLICT,
     EXPIRED,
     FORBIDDEN,
+    /** A lie, which only the applier is asked to survive. */
+    NOT_FOUND,
+    INVALID,
+    DENIED_BY_WEBHOOK,
     TOO_MANY_REQUESTS,
     INTERNAL_ERROR,
     INTERNAL_ERROR_AFTER,

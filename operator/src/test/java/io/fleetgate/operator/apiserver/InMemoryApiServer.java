@@ -55,6 +55,12 @@ public final class InMemoryApiServer implements AutoCloseable {
         return this;
     }
 
+    /** From now on it says which kinds it serves, and that every namespace is there. */
+    public InMemoryApiServer withDiscovery() {
+        router.serveDiscovery();
+        return this;
+    }
+
     public String url() {
         return listener.url();
     }

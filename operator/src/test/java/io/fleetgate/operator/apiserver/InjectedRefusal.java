@@ -21,6 +21,10 @@ final class InjectedRefusal {
                         ? Refusal.of(410, "Expired", "The resourceVersion for the provided watch is too old.")
                         : Lists.expired();
             case FORBIDDEN -> Refusal.about(403, "Forbidden", name, forbidden(request, name));
+            case NOT_FOUND -> Refusal.notFound(name);
+            case INVALID -> Refusal.about(422, "Invalid", name, Refusal.quoted(name) + " is invalid");
+            case DENIED_BY_WEBHOOK ->
+                Refusal.of(400, "", "admission webhook \"policy.example.test\" denied the request: not today");
             case TOO_MANY_REQUESTS ->
                 Refusal.of(
                         429,

@@ -37,7 +37,7 @@ final class Injection {
                 }
             }
             case EXPIRED -> expire(call, exchange);
-            case CONFLICT, FORBIDDEN, INTERNAL_ERROR, INTERNAL_ERROR_AFTER ->
+            case CONFLICT, FORBIDDEN, NOT_FOUND, INVALID, DENIED_BY_WEBHOOK, INTERNAL_ERROR, INTERNAL_ERROR_AFTER ->
                 answer(call, exchange, Router.refused(InjectedRefusal.of(fault, call.request())));
             case TOO_MANY_REQUESTS ->
                 answer(

@@ -3,6 +3,7 @@ package io.fleetgate.operator.apiserver;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.apply.Marks;
 import io.fleetgate.operator.apiserver.http.Request;
 import io.fleetgate.operator.apiserver.storage.Json;
 import io.fleetgate.operator.apiserver.storage.Refusal;
@@ -44,12 +45,12 @@ final class Lists {
     }
 
     String list(Request request, Route route) throws Refusal {
-        for (String selector : List.of("labelSelector", "fieldSelector", "resourceVersionMatch")) {
+        for (String selector : List.of("fieldSelector", "resourceVersionMatch")) {
             if (!request.parameter(selector).isEmpty()) {
                 throw Refusal.notImplemented(selector);
             }
         }
-        Rest rest = rest(request, route);
+        Rest rest = selected(rest(request, route), request.parameter("labelSelector"));
         String limit = request.parameter("limit");
         // A list as old as may be comes from the cache, which gives no pages.
         int size = limit.isEmpty() || request.parameter("resourceVersion").equals("0")
@@ -65,6 +66,25 @@ final class Lists {
             metadata.put("continue", keep(new Rest(left, rest.version))).put("remainingItemCount", left.size());
         }
         return text(route.resource(), rest.objects.subList(0, end), metadata);
+    }
+
+    private static Rest selected(Rest all, String selector) throws Refusal {
+        if (selector.isEmpty()) {
+            return all;
+        }
+        if (!selector.startsWith(Marks.PART_OF + "=")) {
+            throw Refusal.notImplemented("labelSelector");
+        }
+        String id = selector.substring(selector.indexOf('=') + 1);
+        return new Rest(
+                all.objects.stream()
+                        .filter(stored -> stored.document()
+                                .at("/metadata/labels")
+                                .path(Marks.PART_OF)
+                                .asText()
+                                .equals(id))
+                        .toList(),
+                all.version);
     }
 
     private Rest rest(Request request, Route route) throws Refusal {

@@ -25,6 +25,7 @@ final class Router {
     private final Writes writes;
     private final Lists lists;
     private final Set<Resource> unserved = ConcurrentHashMap.newKeySet();
+    private volatile boolean isDiscoverable;
 
     Router(Storage storage, Writes writes) {
         this.storage = storage;
@@ -34,6 +35,10 @@ final class Router {
 
     Set<Resource> unserved() {
         return unserved;
+    }
+
+    void serveDiscovery() {
+        isDiscoverable = true;
     }
 
     Lists lists() {
@@ -49,6 +54,10 @@ final class Router {
         Optional<Route> route = route(request);
         if (route.isPresent()) {
             return answer(request, route.get());
+        }
+        Optional<ObjectNode> described = isDiscoverable ? Directory.at(request.path(), unserved) : Optional.empty();
+        if (described.isPresent()) {
+            return Answer.json(OK, Json.text(described.get()));
         }
         return request.path().equals("/version") ? Answer.json(OK, VERSION) : Answer.text(404, "404 page not found\n");
     }

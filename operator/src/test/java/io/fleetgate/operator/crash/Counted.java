@@ -5,6 +5,7 @@ import io.fleetgate.operator.apiserver.Call;
 import io.fleetgate.operator.apiserver.Fault;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which of a run's calls count. */
@@ -36,6 +37,8 @@ enum Counted {
     /** What can go wrong with one of them; whether a read took effect before it went wrong, nobody can tell. */
     List<Fault> faults() {
         return Stream.of(Fault.values())
+                .filter(fault -> !Set.of(Fault.NOT_FOUND, Fault.INVALID, Fault.DENIED_BY_WEBHOOK)
+                        .contains(fault))
                 .filter(fault -> this != READS || !fault.takesEffect())
                 .toList();
     }

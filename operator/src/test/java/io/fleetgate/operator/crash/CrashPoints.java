@@ -1,5 +1,7 @@
 package io.fleetgate.operator.crash;
 
+import io.fleetgate.operator.apiserver.Fault;
+import io.fleetgate.operator.applying.ApplierCrashPoints;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,10 +39,13 @@ final class CrashPoints {
                 .flatMap(List::stream)
                 .filter(scenario -> parts.isEmpty() || parts.stream().anyMatch(scenario.name()::contains))
                 .toList();
-        if (scenarios.isEmpty()) {
+        boolean withApplier = parts.isEmpty() || parts.contains("applier");
+        if (scenarios.isEmpty() && !withApplier) {
             throw new IllegalArgumentException("no scenario has a name with any of " + parts);
         }
-        if (new CrashPoints(System.out).run(scenarios) > 0) {
+        int wrong = scenarios.isEmpty() ? 0 : new CrashPoints(System.out).run(scenarios);
+        wrong += withApplier ? ApplierCrashPoints.run(List.of(Fault.values()), System.out) : 0;
+        if (wrong > 0) {
             throw new IllegalStateException("not always what has to be came of it");
         }
     }

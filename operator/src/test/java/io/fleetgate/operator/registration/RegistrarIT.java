@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.watch.ReadTimes;
-import io.fleetgate.object.FleetObject;
-import io.fleetgate.object.Kind;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
+import io.fleetgate.operator.coordinator.ConfigStore;
 import io.fleetgate.operator.gateway.Fence;
+import io.fleetgate.operator.gateway.Unheard;
 import io.fleetgate.operator.gateway.WriteGateway;
 import io.fleetgate.operator.gateway.WriteLimits;
-import io.fleetgate.operator.gateway.WriteObserver;
 import io.fleetgate.registration.RegistrationDocument;
 import io.fleetgate.scope.ScopePolicy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,10 +42,14 @@ class RegistrarIT {
             writing, new AlwaysOpen(), new Unheard(), new WriteLimits(1, 100), new SimpleMeterRegistry());
 
     @AutoClose
+    private final ConfigStore configs =
+            new ConfigStore(ClusterClient.create(server.clientConfig()), ReadTimes.within(Duration.ofMinutes(1)));
+
+    @AutoClose
     private final Registrar registrar = Registrar.start(
-            () -> ClusterClient.create(server.clientConfig()),
+            configs,
+            new ApiServer(writing),
             new Registrar.Settings(new ScopePolicy(Set.of(), Map.of(), true), "fleetgate-system"),
-            ReadTimes.within(Duration.ofMinutes(1)),
             gateway::perform);
 
     RegistrarIT() throws IOException {}
@@ -188,13 +192,5 @@ class RegistrarIT {
         public Duration left() {
             return Duration.ofDays(1);
         }
-    }
-
-    private static final class Unheard implements WriteObserver {
-        @Override
-        public void stored(Kind<?> kind, ObjectNode document) {}
-
-        @Override
-        public void gone(FleetObject<?> last) {}
     }
 }

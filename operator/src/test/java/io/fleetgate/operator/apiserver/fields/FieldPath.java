@@ -2,6 +2,7 @@ package io.fleetgate.operator.apiserver.fields;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The place of a field, written as refusals write it: {@code .status.conditions[type="Ready"].status}. */
 record FieldPath(List<String> elements) implements Comparable<FieldPath> {
@@ -20,6 +21,15 @@ record FieldPath(List<String> elements) implements Comparable<FieldPath> {
     /** The item of a set. */
     FieldPath element(String value) {
         return child("[=\"" + value + "\"]");
+    }
+
+    /** Its elements as managedFields write them. */
+    Stream<String> fieldsV1() {
+        return elements.stream()
+                .map(element -> element.startsWith(".")
+                        ? "f:" + element.substring(1)
+                        : element.replaceFirst("^\\[=(.*)]$", "v:$1")
+                                .replaceFirst("^\\[(\\w+)=(.*)]$", "k:{\"$1\":$2}"));
     }
 
     boolean isInMetadata() {

@@ -1,5 +1,7 @@
 package io.fleetgate.operator.apiserver.fields;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,6 +38,26 @@ public final class Ownership {
         SortedMap<FieldManager, NavigableSet<FieldPath>> all = others(comparison, by);
         all.put(by, places);
         return new Ownership(all);
+    }
+
+    /** The managedFields of configs, which are the only ones that anybody reads. */
+    public ArrayNode ofConfigs() {
+        ArrayNode entries = JsonNodeFactory.instance.arrayNode();
+        owned.forEach((manager, places) -> {
+            if (manager.name().startsWith("haptic-") && manager.operation() == FieldManager.Operation.APPLY) {
+                ObjectNode fields = entries.addObject()
+                        .put("manager", manager.name())
+                        .put("operation", "Apply")
+                        .putObject("fieldsV1");
+                for (FieldPath place : places) {
+                    ObjectNode at = fields;
+                    for (String element : place.fieldsV1().toList()) {
+                        at = at.withObjectProperty(element);
+                    }
+                }
+            }
+        });
+        return entries;
     }
 
     /** What a manager owns. */

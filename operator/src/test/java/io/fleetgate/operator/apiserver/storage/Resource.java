@@ -20,11 +20,23 @@ public record Resource(String group, String version, String plural, String kind,
 
     public static final Resource SECRETS = new Resource("", "v1", "secrets", "Secret", false, false);
 
+    public static final Resource CONFIG_MAPS = new Resource("", "v1", "configmaps", "ConfigMap", false, false);
+    public static final Resource SERVICES = new Resource("", "v1", "services", "Service", false, true);
+    public static final Resource ROLE_BINDINGS =
+            new Resource("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding", false, false);
+
     /** The kinds of the fleet and of templates, and those of Kubernetes that an operator writes or reads. */
     public static final List<Resource> ALL = Stream.concat(
                     Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream())
                             .map(Resource::of),
-                    Stream.of(EVENTS, LEASES, SECRETS, of(RegistrationDocument.KIND)))
+                    Stream.of(
+                            EVENTS,
+                            LEASES,
+                            SECRETS,
+                            CONFIG_MAPS,
+                            SERVICES,
+                            ROLE_BINDINGS,
+                            of(RegistrationDocument.KIND)))
             .toList();
 
     public static Resource of(Kind<?> kind) {

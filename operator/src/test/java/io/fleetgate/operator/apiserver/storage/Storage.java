@@ -84,6 +84,10 @@ public final class Storage {
     /** Stores an object under the next version; changes the document that it is given. */
     synchronized Stored put(ObjectName name, ObjectNode document, Ownership owners) {
         Stored.metadata(document).put("resourceVersion", String.valueOf(++version));
+        Stored.metadata(document).remove("managedFields");
+        Optional.of(owners.ofConfigs())
+                .filter(entries -> !entries.isEmpty())
+                .ifPresent(entries -> Stored.metadata(document).set("managedFields", entries));
         Stored stored = new Stored(document, owners);
         String type = of(name.resource()).put(name.key(), stored) == null ? "ADDED" : "MODIFIED";
         history(name.resource()).add(type, version, name.namespace(), document);

@@ -1,0 +1,66 @@
+package io.fleetgate.operator;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.cluster.config.PodNamespace;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.operator.config.OperatorConfig;
+import io.fleetgate.operator.coordinator.ConfigStore;
+import io.fleetgate.operator.coordinator.Coordinator;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.leader.LeadershipListener;
+import io.fleetgate.operator.reconcile.StepObserver;
+import io.fleetgate.operator.registration.Registrar;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** All that is done for HAProxyTemplateConfigs: what they judge is registered, and what they render is applied. */
+final class ConfigControllers implements AutoCloseable {
+    private final ConfigStore configs;
+    private final Registrar registrar;
+    private final Coordinator coordinator;
+
+    /** Begins to read configs, and writes nothing before this replica leads. */
+    ConfigControllers(OperatorConfig config, WriteGateway gateway, StepObserver observer, MeterRegistry registry)
+            throws IOException {
+        Supplier<KubernetesClient> clients = () -> ClusterClient.create(config.kubeconfig());
+        ReadTimes reads = ReadTimes.within(config.staleAfter());
+        KubernetesClient client = clients.get();
+        this.configs = new ConfigStore(client, reads);
+        this.registrar = Registrar.start(
+                configs,
+                new ApiServer(client),
+                new Registrar.Settings(config.configScope(), PodNamespace.in(PodNamespace.FILE)),
+                gateway::perform);
+        this.coordinator = new Coordinator(
+                new Coordinator.Parts(clients, configs, gateway, observer),
+                new Coordinator.Settings(
+                        config.scope(), config.configScope(), config.tenancy(), reads, config.applyInterval()),
+                registry);
+    }
+
+    /** To be told when this replica leads, and when it does no more. */
+    Stream<LeadershipListener> leadershipListeners() {
+        return Stream.of(registrar, coordinator);
+    }
+
+    /** What is wrong with this process, a sentence each. */
+    List<String> missing() {
+        return coordinator.missing();
+    }
+
+    /** What keeps changes of watched objects from being judged, a sentence each. */
+    List<String> notices() {
+        return registrar.notices();
+    }
+
+    @Override
+    public void close() {
+        registrar.close();
+        configs.close();
+    }
+}

@@ -1,0 +1,132 @@
+package io.fleetgate.operator.coordinator;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.cluster.live.LiveInformers;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.resource.ResourceInformers;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.queue.Restraint;
+import io.fleetgate.operator.queue.WorkQueue;
+import io.fleetgate.store.Completeness;
+import io.fleetgate.store.Snapshot;
+import io.micrometer.core.instrument.Timer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The work of one leadership. Nothing outlives it, so that the next one begins with fresh lists and remembers no write. */
+final class Term implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Term.class);
+
+    /** Each may render, which takes up to 32 MiB and must not keep a carrier of virtual threads. */
+    private static final int WORKERS = 3;
+
+    /** So many passes follow their triggers at once; from then on there is one in each interval. */
+    private static final int PASSES_IN_A_ROW = 10;
+
+    private final WorkQueue<ObjectKey> queue = new WorkQueue<>();
+    private final Semaphore news = new Semaphore(1);
+    private final Stalls stalls = new Stalls(System::nanoTime);
+    private final List<Thread> threads = new ArrayList<>();
+    private final ConfigStore configs;
+    private final Timer durations;
+    private final Restraint<ObjectKey> pace;
+    private final ResourceInformers watched;
+    private final LiveInformers live;
+    private final FollowedConfigs followed;
+    private final Passes passes;
+
+    Term(Coordinator.Parts parts, Coordinator.Settings settings, Timer durations) {
+        KubernetesClient client = parts.clients().get();
+        this.configs = parts.configs();
+        this.durations = durations;
+        this.pace = new Restraint<>(PASSES_IN_A_ROW, settings.interval(), System::nanoTime);
+        this.watched = ResourceInformers.start(client, settings.reads(), settings.policy());
+        this.live = new LiveInformers(new ApiServer(client), settings.reads(), settings.tenancy(), queue::add);
+        this.followed = new FollowedConfigs(settings, watched);
+        this.passes = new Passes(parts, settings, followed, live);
+    }
+
+    void start() {
+        queue.open();
+        watched.tell(this::wake);
+        Thread.Builder builder = Thread.ofPlatform().daemon().name("coordinator-", 0);
+        threads.add(builder.start(this::followUntilClosed));
+        for (int worker = 0; worker < WORKERS; worker++) {
+            threads.add(builder.start(this::workUntilClosed));
+        }
+    }
+
+    /** A config has changed, or something that one watches. */
+    void wake() {
+        news.release();
+    }
+
+    List<String> stalls() {
+        return stalls.sentences();
+    }
+
+    int failing() {
+        return passes.failing();
+    }
+
+    /** Returns when the writes in hand are answered. */
+    @Override
+    public void close() {
+        queue.close();
+        live.close();
+        try {
+            if (!queue.awaitIdle(WriteGateway.LAST_ANSWER)) {
+                LOG.warn("a pass in hand was not finished in time");
+            }
+            threads.forEach(Thread::interrupt);
+            boolean _ = threads.getFirst().join(WriteGateway.LAST_ANSWER);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        watched.close();
+    }
+
+    private void followUntilClosed() {
+        try {
+            while (true) {
+                news.acquire();
+                news.drainPermits();
+                Snapshot now = configs.snapshot();
+                if (now.completeness(HapticKinds.TEMPLATE_CONFIG) instanceof Completeness.Complete) {
+                    queue.addAll(followed.follow(now));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void workUntilClosed() {
+        try {
+            for (Optional<ObjectKey> next = queue.take(); next.isPresent(); next = queue.take()) {
+                ObjectKey config = next.get();
+                Duration wait = pace.tryOnce(config);
+                (wait.isZero() ? pass(config) : Optional.of(wait)).ifPresent(later -> queue.addAfter(config, later));
+                queue.done(config);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private Optional<Duration> pass(ObjectKey config) {
+        Timer.Sample sample = Timer.start();
+        stalls.begin(config);
+        Optional<Duration> next = passes.over(config);
+        stalls.end(config);
+        sample.stop(durations);
+        return next;
+    }
+}

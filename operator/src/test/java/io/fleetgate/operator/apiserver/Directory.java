@@ -1,0 +1,49 @@
+package io.fleetgate.operator.apiserver;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.cluster.discovery.Discovery;
+import io.fleetgate.operator.apiserver.storage.Resource;
+import io.fleetgate.registration.RegistrationDocument;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What the server says of itself: its groups, their resources, and its namespaces. */
+final class Directory {
+    private Directory() {}
+
+    /** Empty for a path that is none of these. */
+    static Optional<ObjectNode> at(String path, Set<Resource> unserved) {
+        List<Resource> served = Resource.ALL.stream()
+                .filter(resource -> !unserved.contains(resource))
+                .toList();
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        if (path.matches("/api/v1/namespaces/[^/]+")) {
+            return Optional.of(answer.put("kind", "Namespace"));
+        }
+        if (path.equals("/apis")) {
+            ArrayNode groups = answer.put("kind", "APIGroupList").putArray("groups");
+            served.stream()
+                    .filter(resource -> !resource.group().isEmpty())
+                    .map(Resource::apiVersion)
+                    .distinct()
+                    .forEach(apiVersion ->
+                            groups.addObject().putArray("versions").addObject().put("groupVersion", apiVersion));
+            return Optional.of(answer);
+        }
+        ArrayNode resources = answer.put("kind", "APIResourceList").putArray("resources");
+        served.stream()
+                .filter(resource -> path.equals("/" + Discovery.path(resource.apiVersion())))
+                .forEach(resource -> resources
+                        .addObject()
+                        .put("name", resource.plural())
+                        .put("kind", resource.kind())
+                        .put("namespaced", !resource.equals(Resource.of(RegistrationDocument.KIND)))
+                        .putArray("verbs")
+                        .add("list")
+                        .add("delete"));
+        return resources.isEmpty() ? Optional.empty() : Optional.of(answer);
+    }
+}

@@ -1,0 +1,229 @@
+package io.fleetgate.operator.applying;
+
+import static io.fleetgate.operator.applying.Rendered.PARTIAL;
+import static io.fleetgate.operator.applying.Rendered.SERVICE;
+import static io.fleetgate.operator.applying.Rendered.STATUS_PATCH;
+import static io.fleetgate.operator.applying.Rendered.map;
+import static io.fleetgate.operator.applying.Rendered.maps;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.apply.Marks;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What is sent, and when nothing is. */
+public interface ApplyRules extends Staged {
+    @Test
+    default void r1R15T33TheInventoryComesFirstAndTheSameSetAgainCostsNoRequest() {
+        Replica leader = leader();
+        edge().apply(map("a", "v: one, w: two"));
+        assertThat(leader.writes()).containsExactly(INVENTORY_WRITE, "PATCH configmaps/a", INVENTORY_WRITE);
+
+        edge().apply(map("a", "w: two, v: one"));
+
+        assertThat(leader.requests()).isEmpty();
+    }
+
+    @Test
+    default void r15T34OneChangedOfManyIsOneRequest() {
+        Replica leader = leaderOf(maps(30), map("a"));
+
+        edge().apply(maps(30), map("a", "v: two"));
+
+        assertThat(leader.requests()).containsExactly("PATCH configmaps/a");
+        assertThat(value("a")).isEqualTo("two");
+    }
+
+    @Test
+    default void r2WhatIsWatchedIsRenderedAsItIsNow() {
+        leaderOf(map("a", "v: 'n{{ resources.services.List() | length }}'"));
+
+        person().create("services", SERVICE);
+
+        edge().await(() -> value("a").equals("n1"));
+    }
+
+    @Test
+    default void r5StatusesArePatchedAfterTheObjectsAndReleasedWhenTheyAreRenderedNoMore() {
+        person().create("services", SERVICE);
+        Replica leader = leader();
+
+        edge().apply(STATUS_PATCH, map("a"));
+
+        assertThat(leader.writes()).containsSubsequence("PATCH configmaps/a", "PATCH services/web/status");
+        assertThat(person().get("services/web").findValuesAsText("manager"))
+                .contains("haptic-" + edge().get().at("/metadata/uid").asText() + "-status");
+        edge().apply(map("a"));
+        assertThat(person().get("services/web").at("/status/conditions")).isEmpty();
+    }
+
+    @Test
+    default void r5StatusesAreWithheldWhileAnObjectIsNotApplied() {
+        person().create("services", SERVICE);
+        leader();
+
+        edge().store(STATUS_PATCH, map("Bad_Name"));
+
+        assertThat(edge().await("StatusPatched", "Withheld")).contains("Bad_Name is not applied");
+        assertThat(person().get("services/web").at("/status/conditions")).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            R7 no name                | {apiVersion: v1, kind: ConfigMap, metadata: {namespace: $NS} }            | spec.k8sResources.all, document 2
+            R8 T36 no namespace       | {apiVersion: v1, kind: ConfigMap, metadata: {name: x} }                   | cannot write into no namespace
+            R17 twice                 | {apiVersion: v1, kind: ConfigMap, metadata: {name: b, namespace: $NS} }   | already
+            R18 R19 superseded, T36   | {apiVersion: v1, kind: ConfigMap, metadata: {name: x, namespace: other} } | cannot write into namespace other
+            R21 the template gives up | {{ fail('not today') }}                                                   | not today
+            the operator's own kinds  | {apiVersion: solar.opendefense.cloud/v1alpha1, kind: RenderTask, metadata: {name: x, namespace: $NS} } | cannot be rendered from
+            """)
+    default void aRenderingThatFailsAppliesAndPrunesNothing(String rule, String document, String said) {
+        Replica leader = leaderOf(map("a"));
+
+        edge().store(map("b"), document);
+
+        assertThat(edge().await("Applied", "Invalid")).as(rule).contains(said);
+        assertThat(leader.requests()).isEmpty();
+    }
+
+    @Test
+    default void r10SupersededR11R12R13T38AMemberHasTheMarksOfItsOwnConfigBesideItsLabels() {
+        leaderOf(map("a", "v: one", "haproxy-haptic.org/ownership: full")
+                .replace("name: a,", "name: a, labels: {app: web},"));
+
+        String uid = edge().get().at("/metadata/uid").asText();
+        JsonNode metadata = metadata("a");
+        assertThat(metadata.findValuesAsText("manager")).containsExactly("haptic-" + uid);
+        assertThat(metadata.path("labels"))
+                .extracting(JsonNode::asText)
+                .containsExactlyInAnyOrder(
+                        "web",
+                        "haptic-controller",
+                        metadata("edge-inventory-0")
+                                .at("/labels/applyset.kubernetes.io~1id")
+                                .asText());
+        assertThat(metadata.at("/ownerReferences/0/uid").asText()).isEqualTo(uid);
+        assertThat(metadata.path("annotations").has(Marks.OWNERSHIP)).isFalse();
+        assertThat(person().get(INVENTORY).at("/data/objects").asText())
+                .isEqualTo(
+                        "/ConfigMap/%s/a/%s\n",
+                        stage().namespace(), metadata.path("uid").asText());
+    }
+
+    @Test
+    default void r10SupersededAnotherManagerIsNamedAndOverruledOnlyWhereThatIsAllowed() {
+        Replica leader = leaderOf(map("a"));
+
+        person().patch("configmaps/a", "{data: {v: mine}}");
+
+        assertThat(edge().await("Applied", "Conflict")).contains("\"person\" manages .data.v", Marks.FORCE);
+        assertThat(value("a")).isEqualTo("mine");
+        edge().annotate(Marks.FORCE, "true");
+        edge().awaitSettled();
+        assertThat(value("a")).isEqualTo("one");
+        assertThat(leader.writes()).endsWith("PATCH configmaps/a", "PATCH configmaps/a force");
+    }
+
+    @Test
+    default void r14T39APartHasNoMarksAndIsReleasedByUnapplying() {
+        person().create("configmaps", map("theirs"));
+        leaderOf(map("theirs", "ours: here", PARTIAL));
+        assertThat(person().get("configmaps/theirs").path("data")).hasSize(2);
+        assertThat(metadata("theirs").propertyStream().map(Map.Entry::getKey))
+                .doesNotContain("labels", "annotations", "ownerReferences");
+
+        edge().apply();
+
+        assertThat(person().get("configmaps/theirs").path("data")).hasToString("{\"v\":\"one\"}");
+    }
+
+    @Test
+    default void r14APartMakesNoObjectNeitherWhenItIsAppliedNorWhenItIsReleased() {
+        person().create("configmaps", map("theirs"));
+        leaderOf(map("theirs", "ours: here", PARTIAL));
+
+        person().delete("configmaps/theirs");
+        edge().await("Applied", "NotFound");
+        edge().apply();
+
+        assertThat(stored()).isEmpty();
+    }
+
+    @Test
+    default void r31SupersededBc089DriftIsRepairedAndWhatOthersAddStays() {
+        leaderOf(map("a"), map("b"));
+
+        person().patch("configmaps/a", "{data: {v: null}, metadata: {labels: {extra: mine}}}");
+        person().delete("configmaps/b");
+
+        edge().await(() -> value("a").equals("one") && value("b").equals("one"));
+        assertThat(metadata("a").path("labels").has("extra")).isTrue();
+    }
+
+    @Test
+    default void bc097WhatOthersWriteIntoTheirOwnFieldsCausesNoRequest() {
+        Replica leader = leaderOf(map("a"));
+
+        person().patch("configmaps/a", "{data: {theirs: x}}");
+        edge().passAgain();
+
+        assertThat(leader.requests()).isEmpty();
+    }
+
+    @Test
+    default void whoeverEditsAnObjectAllTheTimeIsNamedAndGetsNoHotLoop() {
+        Replica leader = leaderOf(map("a", "v: one", Marks.FORCE + ": 'true'"));
+
+        for (int edit = 0; edit < 30; edit++) {
+            person().patch("configmaps/a", "{data: {v: mine}}");
+            edge().passAgain();
+        }
+
+        assertThat(edge().await("Applied", "Conflict")).contains("\"person\" manages .data.v");
+        assertThat(leader.writes()).filteredOn(write -> write.endsWith("force")).hasSizeBetween(5, 20);
+    }
+
+    @Test
+    default void bc074WhatSomebodyElseMadeIsNeitherOverwrittenNorPrunedUntilItIsHandedOver() {
+        JsonNode theirs = person().create("configmaps", map("db", "v: theirs"));
+        String forced = map("db", "v: ours", Marks.FORCE + ": 'true'");
+        leader();
+
+        edge().store(map("a"), forced);
+        assertThat(edge().await("Applied", "NotOwned"))
+                .endsWith("configmap/db fleetgate.io/adopt=" + stage().namespace() + "/edge");
+        edge().apply(map("a"));
+        assertThat(person().get("configmaps/db")).isEqualTo(theirs);
+
+        person().annotate("configmaps/db", Marks.ADOPT, "$NS/edge");
+        edge().apply(map("a"), forced);
+        assertThat(value("db")).isEqualTo("ours");
+    }
+
+    @Test
+    default void ofTwoConfigsThatClaimOneObjectTheSecondIsToldTheNameOfTheFirst() {
+        leaderOf(map("a"));
+        TestedConfig rival = new TestedConfig(person(), "rival");
+
+        rival.store(map("a", "v: two", Marks.FORCE + ": 'true'"));
+
+        assertThat(rival.await("Applied", "NotOwned"))
+                .contains("belongs to HAProxyTemplateConfig " + stage().namespace() + "/edge");
+        rival.delete();
+        rival.awaitGone();
+        assertThat(value("a")).isEqualTo("one");
+    }
+
+    @Test
+    default void r14AMemberIsNotEmptiedByCallingItAPart() {
+        leaderOf(map("a"));
+
+        edge().store(map("a", "", PARTIAL));
+
+        assertThat(edge().await("Applied", "NotPermitted")).contains("orphan");
+        assertThat(value("a")).isEqualTo("one");
+    }
+}

@@ -1,0 +1,154 @@
+package io.fleetgate.operator.applying;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.http.BasicBuilder;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.Interceptor;
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.operator.config.ControllerName;
+import io.fleetgate.operator.config.Scope;
+import io.fleetgate.operator.coordinator.ConfigStore;
+import io.fleetgate.operator.coordinator.Coordinator;
+import io.fleetgate.operator.gateway.Unheard;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.gateway.WriteLimits;
+import io.fleetgate.scope.ScopePolicy;
+import io.fleetgate.store.Completeness;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.Tenancy;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The coordinator of one process, with every request that it makes. It leads when it is told to. */
+public final class Replica implements AutoCloseable {
+    private final Queue<String> requests = new ConcurrentLinkedQueue<>();
+    private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    private final Config connection;
+    private final ConfigStore configs;
+    private final Coordinator coordinator;
+    private volatile boolean isLeading;
+
+    /**
+     * How it is set up.
+     *
+     * @param patience after which a request is given up
+     */
+    public record Setup(ScopePolicy policy, Tenancy tenancy, int writesAtOnce, Duration patience) {
+        public static final Setup DEFAULT =
+                new Setup(ScopePolicy.STRICTEST, new Tenancy.Single(), 16, Duration.ofSeconds(20));
+
+        /** Configs of a namespace may write anything anywhere. */
+        public Setup trusting(String namespace) {
+            return new Setup(new ScopePolicy(Set.of(namespace), Map.of(), false), tenancy, writesAtOnce, patience);
+        }
+
+        public Setup oneWriteAtATime() {
+            return new Setup(policy, tenancy, 1, patience);
+        }
+    }
+
+    Replica(Config connection, String namespace, Setup setup) {
+        this.connection = new ConfigBuilder(connection)
+                .withRequestRetryBackoffLimit(0)
+                .withHttp2Disable(true)
+                .build();
+        Duration minute = Duration.ofMinutes(1);
+        ReadTimes reads = new ReadTimes(minute.multipliedBy(3), setup.patience(), minute, minute.multipliedBy(2));
+        KubernetesClient client = client();
+        this.configs = new ConfigStore(client, reads);
+        WriteGateway gateway = new WriteGateway(
+                client,
+                () -> isLeading ? setup.patience() : Duration.ZERO,
+                new Unheard(),
+                new WriteLimits(setup.writesAtOnce(), 100_000),
+                metrics);
+        Scope scope = new Scope(Set.of(ControllerName.HAPROXYTEMPLATECONFIG), Set.of(namespace));
+        this.coordinator = new Coordinator(
+                new Coordinator.Parts(this::client, configs, gateway, (_, _, _) -> {}),
+                new Coordinator.Settings(scope, setup.policy(), setup.tenancy(), reads, Duration.ofMillis(10)),
+                metrics);
+    }
+
+    public void lead() {
+        isLeading = true;
+        coordinator.onStarted();
+    }
+
+    /** The lease runs out; nobody has been told yet. */
+    void loseLease() {
+        isLeading = false;
+    }
+
+    public void standBy() {
+        loseLease();
+        coordinator.onStopped();
+    }
+
+    /** What was asked since this was last called, but about configs and for watches: {@code PATCH configmaps/a force}. */
+    public List<String> requests() {
+        return Stream.generate(requests::poll).takeWhile(Objects::nonNull).toList();
+    }
+
+    /** The writes among them. */
+    public List<String> writes() {
+        return requests().stream().filter(request -> !request.startsWith("GET")).toList();
+    }
+
+    /** How many passes have ended. */
+    long passes() {
+        return metrics.get("fleetgate.operator.config.pass").timer().count();
+    }
+
+    /** Whether it has heard of a generation of some config. */
+    boolean knows(ObjectKey config, long generation) {
+        Snapshot now = configs.snapshot();
+        return now.completeness(HapticKinds.TEMPLATE_CONFIG).equals(Completeness.COMPLETE)
+                && now.find(HapticKinds.TEMPLATE_CONFIG, config)
+                        .filter(found -> found.metadata().generation() >= generation)
+                        .isPresent();
+    }
+
+    @Override
+    public void close() {
+        standBy();
+        configs.close();
+    }
+
+    private KubernetesClient client() {
+        return new KubernetesClientBuilder()
+                .withConfig(connection)
+                .withHttpClientBuilderConsumer(http -> http.addOrReplaceInterceptor("requests", new Interceptor() {
+                    @Override
+                    public void before(BasicBuilder builder, HttpRequest request, RequestTags tags) {
+                        note(
+                                request.method(),
+                                request.uri().getPath(),
+                                String.valueOf(request.uri().getQuery()));
+                    }
+                }))
+                .build();
+    }
+
+    private void note(String method, String path, String query) {
+        if (!path.contains("haproxytemplateconfigs") && !query.contains("watch=true")) {
+            requests.add(method + " " + path.replaceFirst("^/(api|apis/[^/]+)/[^/]+/(namespaces/[^/]+/)?", "")
+                    + Stream.of("force", "dryRun", "labelSelector")
+                            .filter(query::contains)
+                            .map(word -> " " + word)
+                            .collect(Collectors.joining()));
+        }
+    }
+}
