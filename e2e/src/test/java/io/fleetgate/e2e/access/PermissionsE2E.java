@@ -28,8 +28,12 @@ class PermissionsE2E {
     }
 
     @Test
-    void webhookMayReadTheTwelveKindsAndConfigsAndNothingElse() throws IOException, InterruptedException {
-        var expected = new TreeSet<>(Set.of("haproxytemplateconfigs: get list watch"));
+    void webhookMayReadTheTwelveKindsConfigsAndHowNamespacesStandAndNothingElse()
+            throws IOException, InterruptedException {
+        var expected = new TreeSet<>(Set.of(
+                "haproxytemplateconfigs: get list watch",
+                "namespaces: get",
+                "rolebindings [openbao-operator-tenant-rolebinding]: get"));
         FleetKinds.PLURALS.forEach(plural -> expected.add(plural + ": get list watch"));
 
         assertThat(permissionsBeyondEverybodys(WEBHOOK, "default")).containsExactlyElementsOf(expected);
@@ -56,6 +60,12 @@ class PermissionsE2E {
         FleetKinds.PLURALS.forEach(plural -> expected.add(plural + "/status: patch"));
         expected.add("events: create");
         expected.add("haproxytemplateconfigs: list watch");
+        expected.addAll(List.of(
+                "haproxytemplateconfigs: patch",
+                "haproxytemplateconfigs/status: patch",
+                "haproxytemplateconfigs/finalizers: update",
+                "namespaces: get",
+                "rolebindings [openbao-operator-tenant-rolebinding]: get"));
         expected.add("validatingwebhookconfigurations [fleetgate]: get");
         expected.add("validatingwebhookconfigurations [fleetgate-watched]: create delete get patch");
 

@@ -128,6 +128,11 @@ public final class FleetgateProcess implements AutoCloseable {
         return client.send(request, BodyHandlers.ofString()).body();
     }
 
+    /** Waits until its log has a line with a pattern. */
+    public void awaitLog(String pattern) throws IOException, InterruptedException {
+        var _ = process.awaitErrorLine(pattern, LIMIT);
+    }
+
     /** Ends it with SIGTERM and returns its exit code. */
     public int stop() throws InterruptedException {
         return process.stop();

@@ -16,7 +16,7 @@ public final class Registration {
     }
 
     /** As it is shipped: it calls a Service and trusts nobody. */
-    static Registration shipped() throws IOException {
+    public static Registration shipped() throws IOException {
         return new Registration((ObjectNode) Deploy.documents(Deploy.ADMISSION).getFirst());
     }
 
@@ -56,7 +56,7 @@ public final class Registration {
     }
 
     /** The manifest; JSON is YAML. */
-    String manifest() {
+    public String manifest() {
         return configuration.toString();
     }
 

@@ -10,6 +10,7 @@ import io.fleetgate.e2e.installation.Installation;
 import io.fleetgate.e2e.installation.InstallationExtension;
 import io.fleetgate.e2e.installation.TestNamespace;
 import java.io.IOException;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,20 @@ class WatchedAdmissionE2E {
             kind: ClusterRole
             metadata: {name: e2e-judged, labels: {fleetgate.io/aggregate-to-watched: "true"}}
             rules: [{apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [get, list, watch]}]
+            """;
+    private static final String MAY_APPLY = """
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: {name: apply}
+            rules:
+              - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, create, patch, delete]}
+              - {apiGroups: [""], resources: [pods], verbs: [list, watch]}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: RoleBinding
+            metadata: {name: apply}
+            roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: apply}
+            subjects: [{kind: ServiceAccount, name: fleetgate-operator, namespace: fleetgate-system}]
             """;
 
     private static final String CONFIG = """
@@ -66,6 +81,7 @@ class WatchedAdmissionE2E {
     void start() throws IOException, InterruptedException {
         installation.controlPlane().apply(ROLE);
         namespace = installation.newNamespace("judged");
+        namespace.store(MAY_APPLY);
         position = installation.controlPlane().auditLog().length();
         operator = FleetgateProcess.start(installation.controlPlane(), OPERATOR, "operator-" + namespace.name());
     }
@@ -79,7 +95,7 @@ class WatchedAdmissionE2E {
     }
 
     @Test
-    void aConfigHasItsObjectsJudgedUntilItIsDeletedAndNobodyWritesWhatItRenders() throws Exception {
+    void r3AConfigHasItsObjectsJudgedUntilItIsDeletedAndOnlyWhatIsStoredIsApplied() throws Exception {
         namespace.store(CONFIG);
         operator.await(() -> !registered().isEmpty());
         operator.await(() ->
@@ -87,6 +103,9 @@ class WatchedAdmissionE2E {
 
         var denied = namespace.apply(ingress("taken.example"));
         var allowed = namespace.apply(ingress("free.example"));
+        namespace
+                .apply(ingress("free.example").replace("shop", "only-admitted"), "--dry-run=server")
+                .output();
         var elsewhere = installation.newNamespace("judged-not").apply(ingress("taken.example"));
         var updated = namespace.apply(ingress("taken.example"));
 
@@ -94,6 +113,7 @@ class WatchedAdmissionE2E {
         assertThat(allowed.succeeded()).as(allowed.stderr()).isTrue();
         assertThat(elsewhere.succeeded()).as(elsewhere.stderr()).isTrue();
         assertThat(updated.stderr()).contains("taken.example belongs to another team");
+        operator.await(() -> namespace.kubectl("get", "configmap", "shop").succeeded());
         assertThat(namespace.kubectl("delete", "ingress", "shop").succeeded()).isTrue();
 
         namespace.kubectl("delete", "haproxytemplateconfig", "edge").output();
@@ -105,10 +125,10 @@ class WatchedAdmissionE2E {
         assertThat(log.entriesFrom(position)
                         .filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR)))
                         .filter(AuditEntry::isWrite)
-                        .map(AuditEntry::resource)
-                        .filter(resource -> !resource.equals("leases"))
+                        .filter(entry -> !Set.of("leases", "events").contains(entry.resource()))
+                        .map(AuditEntry::name)
                         .distinct())
-                .containsExactly("validatingwebhookconfigurations");
+                .containsExactlyInAnyOrder("fleetgate-watched", "edge", "edge-inventory-0", "shop");
         assertThat(log.entriesFrom(position).filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR))))
                 .noneMatch(AuditEntry::isForbidden);
     }
@@ -120,10 +140,10 @@ class WatchedAdmissionE2E {
         assertThat(denied.stderr()).contains("spec.k8sResources.hosts.template: line ");
     }
 
-    /** What the webhook may read beside the fleet; the API server takes a role out of it a moment after it is deleted. */
+    /** What both processes may read beside the fleet; the API server takes a role out of it a moment after it is deleted. */
     private String permitted() throws IOException, InterruptedException {
         return namespace
-                .kubectl("get", "clusterrole", "fleetgate-webhook-watched", "-o", "json")
+                .kubectl("get", "clusterrole", "fleetgate-webhook-watched", "fleetgate-operator-configs", "-o", "json")
                 .output();
     }
 

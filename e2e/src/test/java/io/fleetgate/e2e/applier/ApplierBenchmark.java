@@ -1,0 +1,220 @@
+package io.fleetgate.e2e.applier;
+
+import static io.fleetgate.operator.applying.Rendered.SERVICE;
+import static io.fleetgate.operator.applying.Rendered.map;
+
+import io.fleetgate.e2e.controlplane.AuditEntry;
+import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.fleet.Figures;
+import io.fleetgate.e2e.installation.FleetgateProcess;
+import io.fleetgate.e2e.process.Command;
+import io.fleetgate.e2e.settling.Budget;
+import io.fleetgate.operator.applying.Stage;
+import io.fleetgate.operator.applying.Staged;
+import io.fleetgate.operator.applying.TestedConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The operator as a process, applying thousands of ConfigMaps to a real API server; requests are counted in its audit log. */
+final class ApplierBenchmark implements Staged {
+    private static final int OBJECTS = 1_000;
+    private static final int TRACKED = 10_000;
+    private static final int PASSES = 50;
+    private static final int LIMITED_RATE = 100;
+    private static final Pattern USED = Pattern.compile("total \\d+K, used (\\d+)K");
+
+    private final ControlPlane controlPlane;
+    private final Stage stage;
+
+    private ApplierBenchmark(ControlPlane controlPlane, Stage stage) {
+        this.controlPlane = controlPlane;
+        this.stage = stage;
+    }
+
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        try (ApplierPlane plane = ApplierPlane.start();
+                Stage stage = plane.stage()) {
+            plane.permitAsDocumented();
+            System.out.println("\nThe applier, with ConfigMaps on a real API server:");
+            new ApplierBenchmark(plane.controlPlane(), stage).run();
+        }
+    }
+
+    @Override
+    public Stage stage() {
+        return stage;
+    }
+
+    private void run() throws IOException, InterruptedException {
+        try (FleetgateProcess operator = start("limited", "--writes-per-second=" + LIMITED_RATE)) {
+            long position = controlPlane.auditLog().length();
+            TestedConfig limited = new TestedConfig(person(), "limited");
+            limited.apply(configMaps("l", OBJECTS / 2));
+            List<AuditEntry> afterBurst =
+                    applies(position).stream().skip(2L * LIMITED_RATE).toList();
+            print(Budget.atMost(
+                    "applies with a limit of 100/s, after the burst", Math.rint(rate(afterBurst)), LIMITED_RATE, "/s"));
+            limited.delete();
+            limited.awaitGone();
+            operator.stop();
+        }
+        try (FleetgateProcess operator = start("operator")) {
+            create();
+            leave(operator);
+            change();
+            recover();
+            track(operator);
+        }
+    }
+
+    private void create() throws IOException {
+        edge().apply(configMaps("m", 1));
+        long position = controlPlane.auditLog().length();
+        edge().apply(configMaps("m", OBJECTS));
+        double rate = rate(applies(position));
+        print(Budget.atLeast("1,000 new", rate, 200, "applies/s"));
+        long begun = System.nanoTime();
+        var _ = IntStream.range(0, OBJECTS)
+                .boxed()
+                .gather(Gatherers.mapConcurrent(16, i -> person().create("configmaps", map("bare" + i))))
+                .toList();
+        System.out.printf(
+                Locale.ROOT,
+                "       that is %.2f × a bare loop of as many creations, 16 at once%n",
+                rate / (OBJECTS * 1e9 / (System.nanoTime() - begun)));
+    }
+
+    /** Each pass renders anew, as a watched object changes in what no template reads. */
+    private void leave(FleetgateProcess operator) throws IOException, InterruptedException {
+        person().create("services", SERVICE);
+        long position = controlPlane.auditLog().length();
+        double rendered = medianPass(operator, round -> person().annotate("services/web", "round", "r" + round));
+        double applied = medianPass(operator, round -> edge().annotate("round", "r" + round));
+        print(Budget.below("1,000 unchanged, a pass (median)", applied, 20, "ms"));
+        System.out.printf(Locale.ROOT, "       with a new rendering of all before it, %.1f ms%n", rendered);
+        print(Budget.atMost("1,000 unchanged, in 100 passes", requests(position).size(), 0, "requests"));
+    }
+
+    private double medianPass(FleetgateProcess operator, IntConsumer trigger) throws IOException, InterruptedException {
+        double[] millis = new double[PASSES];
+        for (int round = 0; round < PASSES; round++) {
+            double count = figure(operator, "count");
+            double seconds = figure(operator, "sum");
+            trigger.accept(round);
+            operator.await(() -> figure(operator, "count") > count);
+            millis[round] = 1000 * (figure(operator, "sum") - seconds);
+        }
+        Arrays.sort(millis);
+        return millis[PASSES / 2];
+    }
+
+    private void change() throws IOException {
+        long position = controlPlane.auditLog().length();
+        person().patch("services/web", "{spec: {ports: [{port: 81}]}}");
+        edge().await(() -> value("m-port").equals("p81"));
+        edge().awaitSettled();
+        print(Budget.atMost("1 changed of 1,000", requests(position).size(), 1, "requests"));
+    }
+
+    private void recover() throws IOException {
+        long position = controlPlane.auditLog().length();
+        person().delete(INVENTORY);
+        edge().await("InventoryRecovered", "Partial");
+        Map<String, Long> lists = requests(position).stream()
+                .filter(entry -> entry.verb().equals("list")
+                        && !entry.json().path("requestURI").asText().contains("continue="))
+                .collect(Collectors.groupingBy(entry -> entry.group() + "/" + entry.resource(), Collectors.counting()));
+        print(Budget.atMost(
+                "recovery, lists of each of " + lists.size() + " kinds", Collections.max(lists.values()), 1, "lists"));
+    }
+
+    private void track(FleetgateProcess operator) throws IOException, InterruptedException {
+        for (int count = TRACKED / 4; count <= TRACKED; count += TRACKED / 4) {
+            edge().apply(configMaps("m", count));
+        }
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Command.of(List.of(jcmd, Long.toString(operator.pid()), "GC.run"))
+                .run(Duration.ofMinutes(1))
+                .output();
+        String heap = Command.of(List.of(jcmd, Long.toString(operator.pid()), "GC.heap_info"))
+                .run(Duration.ofMinutes(1))
+                .output();
+        long kibibytes = USED.matcher(heap)
+                .results()
+                .mapToLong(space -> Long.parseLong(space.group(1)))
+                .reduce(Long::sum)
+                .orElseThrow();
+        print(Budget.below("heap of the whole operator with 10,000 objects", kibibytes / 1024.0, 64, "MiB"));
+    }
+
+    /** So many, of which one depends on the port of a Service, unless that is 80. */
+    private static String configMaps(String prefix, int count) {
+        return map(
+                        prefix + "-port",
+                        "v: 'p{% for s in resources.services.List() %}{{ s.spec.ports[0].port == 80 ? '' : s.spec.ports[0].port }}{% endfor %}'")
+                + (count == 1
+                        ? ""
+                        : "\n{% for i in seq(" + (count - 1) + ") %}\n---\n" + map(prefix + "{{ i }}")
+                                + "\n{% endfor %}");
+    }
+
+    private FleetgateProcess start(String name, String... flags) throws IOException, InterruptedException {
+        return FleetgateProcess.start(
+                controlPlane,
+                FleetgateProcess.OPERATOR,
+                name,
+                Stream.concat(Stream.of("--leader-elect=false", "--apply-interval=1ms"), Stream.of(flags))
+                        .toArray(String[]::new));
+    }
+
+    /** All of the operator's, but for watches, events, and the look at the webhook's registration. */
+    private List<AuditEntry> requests(long position) throws IOException {
+        return controlPlane
+                .auditLog()
+                .entriesFrom(position)
+                .filter(entry -> entry.user().equals(FleetgateProcess.userOf(FleetgateProcess.OPERATOR)))
+                .filter(entry -> !entry.verb().equals("watch")
+                        && !Set.of("", "events", "validatingwebhookconfigurations")
+                                .contains(entry.resource()))
+                .toList();
+    }
+
+    private List<AuditEntry> applies(long position) throws IOException {
+        return requests(position).stream()
+                .filter(entry -> entry.isWrite() && entry.resource().equals("configmaps"))
+                .toList();
+    }
+
+    private static double rate(List<AuditEntry> requests) {
+        List<Instant> times = requests.stream()
+                .map(entry -> Instant.parse(
+                        entry.json().path("requestReceivedTimestamp").asText()))
+                .sorted()
+                .toList();
+        return (times.size() - 1)
+                * 1e9
+                / Duration.between(times.getFirst(), times.getLast()).toNanos();
+    }
+
+    private static double figure(FleetgateProcess operator, String name) throws IOException, InterruptedException {
+        return Figures.of(operator.get("/metrics").body()).get("fleetgate_operator_config_pass_seconds_" + name);
+    }
+
+    private static void print(Budget budget) {
+        System.out.println(budget.line());
+    }
+}

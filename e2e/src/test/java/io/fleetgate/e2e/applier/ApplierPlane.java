@@ -1,0 +1,58 @@
+package io.fleetgate.e2e.applier;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fleetgate.e2e.controlplane.AuditLevel;
+import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.installation.Deploy;
+import io.fleetgate.e2e.run.OncePerRun;
+import io.fleetgate.operator.applying.Stage;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** The control plane of these tests, with the kinds and roles of an installation. */
+record ApplierPlane(ControlPlane controlPlane) implements Closeable {
+    /** Gives tests the one of the run as a parameter. */
+    static final class Extension implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == ApplierPlane.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return OncePerRun.get(context, ApplierPlane.class, ApplierPlane::start);
+        }
+    }
+
+    static ApplierPlane start() throws IOException, InterruptedException {
+        ControlPlane controlPlane = ControlPlane.start(AuditLevel.METADATA);
+        Deploy.kindsAndAccess(controlPlane);
+        return new ApplierPlane(controlPlane);
+    }
+
+    /** A new namespace; replicas that are started there are administrators. */
+    Stage stage() throws IOException, InterruptedException {
+        Supplier<Config> administrator = () -> new ConfigBuilder(
+                        Config.fromKubeconfig(controlPlane.adminKubeconfig().toFile()))
+                .withClientKeyAlgo("EC")
+                .build();
+        return new Stage(administrator, administrator.get(), controlPlane.newNamespace("applier"));
+    }
+
+    /** Lets the processes read and apply what the documentation's example lets them. */
+    void permitAsDocumented() throws IOException, InterruptedException {
+        controlPlane
+                .kubectl("apply", "-f", "../docs/examples/applier/roles.yaml")
+                .output();
+    }
+
+    @Override
+    public void close() throws IOException {
+        controlPlane.close();
+    }
+}
