@@ -112,7 +112,8 @@ interface StoredFormRules extends Staged {
 
         person().delete(INVENTORY);
 
-        edge().await("InventoryRecovered", "Complete");
+        edge().await(() ->
+                edge().condition("InventoryRecovered").path("status").asText().equals("True"));
         assertThat(edge().inventory()).containsExactly("web");
         assertThat(leader.writes()).containsOnly(INVENTORY_WRITE);
     }

@@ -32,9 +32,12 @@ final class Attempts {
                     Cause.CONFLICT.at(
                             address, "somebody keeps undoing what is applied, so that it is applied less often")));
         }
-        failures.remove(address);
+        Obstacle earlier = failures.remove(address);
         Sent sent = attempt.get();
-        sent.failure().ifPresent(obstacle -> failures.put(address, obstacle));
+        // What was not sent, or not answered, says less than what the API server said before.
+        sent.failure()
+                .ifPresent(
+                        now -> failures.put(address, now.cause() == Cause.UNKNOWN && earlier != null ? earlier : now));
         return sent;
     }
 
@@ -58,7 +61,7 @@ final class Attempts {
 
     /** Forgets what is in an inventory no more. */
     void retain(Inventory inventory) {
-        receipts.keySet().retainAll(inventory.byAddress().keySet());
-        failures.keySet().retainAll(inventory.byAddress().keySet());
+        receipts.keySet().removeIf(address -> !inventory.contains(address));
+        failures.keySet().removeIf(address -> !inventory.contains(address));
     }
 }

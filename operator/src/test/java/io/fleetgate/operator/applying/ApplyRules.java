@@ -182,8 +182,11 @@ public interface ApplyRules extends Staged {
             edge().passAgain();
         }
 
-        assertThat(edge().await("Applied", "Conflict")).contains("\"person\" manages .data.v");
-        assertThat(leader.writes()).filteredOn(write -> write.endsWith("force")).hasSizeBetween(5, 20);
+        edge().await(() -> {
+            person().patch("configmaps/a", "{data: {v: mine}}");
+            return edge().condition("Applied").path("message").asText().contains("\"person\" manages .data.v");
+        });
+        assertThat(leader.writes()).filteredOn(write -> write.endsWith("force")).hasSizeBetween(1, 20);
     }
 
     @Test

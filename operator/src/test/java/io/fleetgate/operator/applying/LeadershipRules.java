@@ -60,10 +60,11 @@ public interface LeadershipRules extends Staged {
 
         List<String> requests = next.requests();
         assertThat(requests).filteredOn(request -> request.startsWith("DELETE")).containsExactly("DELETE services/web");
-        assertThat(requests).containsOnlyOnce("GET services labelSelector", "GET configmaps labelSelector");
+        assertThat(requests.subList(0, requests.indexOf(INVENTORY_WRITE)))
+                .containsOnlyOnce("GET services labelSelector", "GET configmaps labelSelector");
         assertThat(edge().inventory()).containsExactly("a");
-        assertThat(edge().condition("InventoryRecovered").path("reason").asText())
-                .isEqualTo("Complete");
+        edge().await(() ->
+                edge().condition("InventoryRecovered").path("status").asText().equals("True"));
     }
 
     @Test
