@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.watch.ReadTimes;
-import io.fleetgate.cluster.watch.StoredTree;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.store.Completeness;
@@ -34,14 +33,10 @@ public final class FleetStore implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private FleetStore(
-            KubernetesClient client,
-            Collection<Kind<?>> kinds,
-            Collection<Projection<?>> projections,
-            StoreListener listener) {
+    private FleetStore(KubernetesClient client, Collection<Kind<?>> kinds, LiveSnapshot snapshot) {
         this.client = client;
         this.kinds = kinds;
-        this.snapshot = new LiveSnapshot(Snapshot.empty(kinds, projections), listener);
+        this.snapshot = snapshot;
     }
 
     /**
@@ -64,16 +59,37 @@ public final class FleetStore implements AutoCloseable {
             Collection<Projection<?>> projections,
             ReadTimes times,
             StoreListener listener) {
-        FleetStore store = new FleetStore(client, kinds, projections, listener);
+        return start(client, Snapshot.empty(kinds, projections), Interest.inAll(kinds), times, listener);
+    }
+
+    /**
+     * The same for whoever needs only a part of some kinds.
+     *
+     * @param empty with the projections to keep; what it says of kinds that are of no interest stays so
+     */
+    public static FleetStore start(
+            KubernetesClient client,
+            Snapshot empty,
+            List<Interest> interests,
+            ReadTimes times,
+            StoreListener listener) {
+        FleetStore store = new FleetStore(
+                client, interests.stream().<Kind<?>>map(Interest::kind).toList(), new LiveSnapshot(empty, listener));
         ApiServer server = new ApiServer(client);
-        for (Kind<?> kind : kinds) {
-            KindInformer informer = new KindInformer(kind, server, times, store.snapshot);
+        for (Interest interest : interests) {
+            KindInformer informer = new KindInformer(interest, server, times, store.snapshot);
             store.informers.add(informer);
-            store.threads.add(
-                    Thread.ofVirtual().name("informer-" + kind.plural()).start(informer));
+            store.threads.add(Thread.ofVirtual()
+                    .name("informer-" + interest.kind().plural())
+                    .start(informer));
         }
         Thread.ofVirtual().name("informer-settle").start(store::settleUntilClosed);
         return store;
+    }
+
+    /** Whether it reads a kind. */
+    public boolean follows(Kind<?> kind) {
+        return kinds.contains(kind);
     }
 
     /** The fleet as known now. */
@@ -91,7 +107,7 @@ public final class FleetStore implements AutoCloseable {
      */
     public void observe(Kind<?> kind, ObjectNode stored) {
         try {
-            StoredObject answer = StoredObject.of(kind, StoredTree.copyOf(stored));
+            StoredObject answer = informer(kind).collection().read(stored);
             if (answer.isGone()) {
                 objects(kind).observeGone(answer);
             } else {
@@ -174,11 +190,14 @@ public final class FleetStore implements AutoCloseable {
     }
 
     private KnownObjects objects(Kind<?> kind) {
+        return informer(kind).objects();
+    }
+
+    private KindInformer informer(Kind<?> kind) {
         return informers.stream()
                 .filter(informer -> informer.kind().equals(kind))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the store does not follow " + kind))
-                .objects();
+                .orElseThrow(() -> new IllegalArgumentException("the store does not follow " + kind));
     }
 
     private void settleUntilClosed() {

@@ -11,15 +11,17 @@ import io.fleetgate.store.Snapshot;
 /** Keeps one kind of the snapshot as the API server has it. */
 final class KindInformer implements Runnable {
     private final Kind<?> kind;
+    private final KindCollection collection;
     private final LiveSnapshot snapshot;
     private final KnownObjects objects;
     private final ListWatch<StoredObject> reads;
 
-    KindInformer(Kind<?> kind, ApiServer server, ReadTimes times, LiveSnapshot snapshot) {
-        this.kind = kind;
+    KindInformer(Interest interest, ApiServer server, ReadTimes times, LiveSnapshot snapshot) {
+        this.kind = interest.kind();
+        this.collection = new KindCollection(interest);
         this.snapshot = snapshot;
         this.objects = new KnownObjects(kind, snapshot);
-        this.reads = new ListWatch<>(kind.name(), server, new KindCollection(kind), times, objects);
+        this.reads = new ListWatch<>(kind.name(), server, collection, times, objects);
     }
 
     /** Reads until closed. */
@@ -52,6 +54,10 @@ final class KindInformer implements Runnable {
                 read.events(),
                 objects.told().number(),
                 objects.untold());
+    }
+
+    KindCollection collection() {
+        return collection;
     }
 
     KnownObjects objects() {

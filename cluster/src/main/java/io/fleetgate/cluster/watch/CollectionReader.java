@@ -102,8 +102,10 @@ final class CollectionReader<O extends Keyed> {
         }
         while (json.nextToken() != JsonToken.END_ARRAY) {
             O object = collection.read(collection.tree(json));
-            keeper.makeRoomInList(object);
-            objects.add(object);
+            if (collection.includes(object.key())) {
+                keeper.makeRoomInList(object);
+                objects.add(object);
+            }
         }
         return true;
     }

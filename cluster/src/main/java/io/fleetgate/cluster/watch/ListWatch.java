@@ -138,8 +138,12 @@ public final class ListWatch<O extends Keyed> implements Runnable {
             case "ADDED", "MODIFIED" -> {
                 counts.event();
                 O object = collection.read(event.object());
-                keeper.makeRoom(object);
-                keeper.put(object);
+                if (collection.includes(object.key())) {
+                    keeper.makeRoom(object);
+                    keeper.put(object);
+                } else {
+                    keeper.pass(new ResourceVersion(event.resourceVersion()));
+                }
             }
             case "DELETED" -> {
                 counts.event();

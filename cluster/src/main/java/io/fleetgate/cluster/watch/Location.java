@@ -8,8 +8,14 @@ import java.nio.charset.StandardCharsets;
  *
  * @param path below the server's address
  * @param labelSelector which of its objects are wanted, as the API server takes it; empty for all
+ * @param name that all wanted objects have; empty for any
  */
-public record Location(String path, String labelSelector) {
+public record Location(String path, String labelSelector, String name) {
+
+    /** The objects of any name. */
+    public Location(String path, String labelSelector) {
+        this(path, labelSelector, "");
+    }
 
     /** The collection with every object. */
     public static Location of(String path) {
@@ -17,8 +23,10 @@ public record Location(String path, String labelSelector) {
     }
 
     /** The path of a request; each parameter starts with an ampersand. */
-    String request(String parameters) {
-        String all = labelSelector.isEmpty() ? parameters : "&labelSelector=" + encoded(labelSelector) + parameters;
+    public String request(String parameters) {
+        String all = (labelSelector.isEmpty() ? "" : "&labelSelector=" + encoded(labelSelector))
+                + (name.isEmpty() ? "" : "&fieldSelector=" + encoded("metadata.name=" + name))
+                + parameters;
         return all.isEmpty() ? path : path + "?" + all.substring(1);
     }
 

@@ -2,6 +2,7 @@ package io.fleetgate.cluster.watch;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.fleetgate.cluster.read.ReadFailure;
+import io.fleetgate.object.ObjectKey;
 import java.io.IOException;
 
 /** Something that an API server lists and watches: where it is, and what its objects are read as. Asked by one thread. */
@@ -25,4 +26,9 @@ public interface ServedCollection<O extends Keyed> {
      * @throws ReadFailure when nobody can say which object it is
      */
     O read(StoredTree.Read tree) throws ReadFailure;
+
+    /** Whether an object is of any interest; the others are forgotten as soon as they are read. */
+    default boolean includes(ObjectKey key) {
+        return true;
+    }
 }
