@@ -30,6 +30,7 @@ public final class Fields {
     private final int problemsBefore;
     private final Set<String> known = new HashSet<>();
     private final List<Fields> children = new ArrayList<>();
+    private boolean isOpen;
 
     /** The path is kept as a chain of steps: almost every read finds nothing to report and never needs it as text. */
     private Fields(JsonNode node, @Nullable Fields parent, String step, List<Problem> problems) {
@@ -167,6 +168,23 @@ public final class Fields {
             }
         }
         return unmodifiable(values);
+    }
+
+    /** A map of any JSON, each value kept as written, and in that order. */
+    public Map<String, JsonNode> anyMap(String name) {
+        Fields entries = object(name);
+        Map<String, JsonNode> values = new LinkedHashMap<>();
+        entries.node.fieldNames().forEachRemaining(key -> values.put(key, entries.any(key)));
+        return unmodifiable(values);
+    }
+
+    /** Says of a spec that its reader knows only a part of the kind, so that no field of the object is reported as unknown. */
+    public void leaveOpen() {
+        isOpen = true;
+    }
+
+    boolean isOpen() {
+        return isOpen;
     }
 
     /** Reports, as warnings, the fields here and below that no reader asked for. */

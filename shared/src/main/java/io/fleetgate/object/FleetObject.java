@@ -30,7 +30,7 @@ public record FleetObject<S>(Kind<S> kind, Metadata metadata, S spec, ObjectNode
         Metadata metadata = Metadata.read(Fields.of(document.path("metadata"), "metadata", defects));
         Fields fields = Fields.of(document.path("spec"), "spec", defects);
         S spec = kind.specReader().apply(fields);
-        if (kind.isKnown()) {
+        if (kind.isKnown() && !fields.isOpen()) {
             reportUnknownTopLevel(document, defects);
             fields.reportUnknown();
         }
@@ -70,7 +70,13 @@ public record FleetObject<S>(Kind<S> kind, Metadata metadata, S spec, ObjectNode
      * object, whoever took the last finalizer off and whatever refers to it.
      */
     public boolean isDeleted() {
-        return isTerminating() && metadata.finalizers().isEmpty();
+        return isTerminating() && metadata.finalizers().isEmpty() && !isNamespaceWithContent();
+    }
+
+    /** A Namespace has finalizers of its own, in its spec. */
+    private boolean isNamespaceWithContent() {
+        return kind.groupKind().equals(new GroupKind("", "Namespace"))
+                && !document.at("/spec/finalizers").isEmpty();
     }
 
     /** The first field of a type that it never has: nobody can say what an object that has one holds. */

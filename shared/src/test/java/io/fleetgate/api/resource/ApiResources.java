@@ -3,6 +3,10 @@ package io.fleetgate.api.resource;
 import io.fabric8.kubernetes.client.CustomResource;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.haptic.resource.HAProxyTemplateConfig;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.api.openbao.resource.OpenBaoCluster;
+import io.fleetgate.api.openbao.resource.OpenBaoRestore;
+import io.fleetgate.api.openbao.resource.OpenBaoTenant;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.api.solar.resource.Component;
 import io.fleetgate.api.solar.resource.ComponentVersion;
@@ -35,9 +39,13 @@ final class ApiResources {
             RenderBinding.class,
             RenderTask.class,
             Target.class,
-            HAProxyTemplateConfig.class);
+            HAProxyTemplateConfig.class,
+            OpenBaoTenant.class);
 
-    static final List<Kind<?>> KINDS = Stream.of(SolarKinds.ALL, HapticKinds.ALL)
+    /** Those of which only a part is read, and every field is kept. */
+    static final List<Class<? extends CustomResource<?, ?>>> OPEN = List.of(OpenBaoCluster.class, OpenBaoRestore.class);
+
+    static final List<Kind<?>> KINDS = Stream.of(SolarKinds.ALL, HapticKinds.ALL, List.<Kind<?>>of(OpenBaoKinds.TENANT))
             .<Kind<?>>flatMap(List::stream)
             .toList();
 

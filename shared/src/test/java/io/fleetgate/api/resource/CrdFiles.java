@@ -26,7 +26,9 @@ final class CrdFiles {
     /** What the Java types say. */
     static SortedMap<String, String> generate() {
         SortedMap<String, String> files = new TreeMap<>();
-        for (Class<? extends CustomResource<?, ?>> type : ApiResources.ALL) {
+        for (Class<? extends CustomResource<?, ?>> type : Stream.concat(
+                        ApiResources.ALL.stream(), ApiResources.OPEN.stream())
+                .toList()) {
             String yaml = generate(type);
             files.put(CustomResource.getCRDName(type) + ".yaml", HEADER + yaml.substring(yaml.indexOf('\n') + 1));
         }

@@ -1,5 +1,6 @@
 package io.fleetgate.api.resource;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.fabric8.crd.generator.annotation.AdditionalPrinterColumn;
 import io.fabric8.crdv2.generator.CRDPostProcessor;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -56,7 +57,10 @@ record CrdRefinement(Class<? extends CustomResource<?, ?>> type) implements CRDP
             schema.setFormat("int64");
         } else if (type instanceof Class<?> record && record.isRecord()) {
             for (RecordComponent component : record.getRecordComponents()) {
-                refine(schema.getProperties().get(component.getName()), component.getGenericType());
+                JsonProperty renamed = component.getAccessor().getAnnotation(JsonProperty.class);
+                refine(
+                        schema.getProperties().get(renamed == null ? component.getName() : renamed.value()),
+                        component.getGenericType());
             }
         } else if (type instanceof ParameterizedType list && list.getRawType() == List.class) {
             refineList(schema, list.getActualTypeArguments()[0]);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.solar.Samples;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
@@ -50,8 +51,9 @@ class SchemaFieldsTest {
 
     @ParameterizedTest
     @FieldSource("KINDS")
-    void nothingInASpecIsRequired(Kind<?> kind) {
-        assertThat(half(kind, "spec").findValues("required")).isEmpty();
+    void nothingInASpecIsRequiredButTheTargetOfATenant(Kind<?> kind) {
+        assertThat(half(kind, "spec").findValues("required"))
+                .hasToString(kind.equals(OpenBaoKinds.TENANT) ? "[[\"targetNamespace\"]]" : "[]");
         assertThat(half(kind, "spec").findValues("enum")).isEmpty();
     }
 

@@ -1,0 +1,13 @@
+package io.fleetgate.api.openbao;
+
+import io.fleetgate.api.AbsentFields;
+import java.util.List;
+import java.util.Set;
+
+/** The values that a reader of this group gives to an absent field. */
+final class Unset extends AbsentFields {
+
+    Unset() {
+        super(Set.of(new OpenBaoTenantSpec.PodSecurity(""), new QuotaSpec.ScopeSelector(List.of())));
+    }
+}

@@ -1,0 +1,22 @@
+package io.fleetgate.api.openbao.resource;
+
+import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.api.model.Namespaced;
+import io.fabric8.kubernetes.client.CustomResource;
+import io.fabric8.kubernetes.model.annotation.Group;
+import io.fabric8.kubernetes.model.annotation.Kind;
+import io.fabric8.kubernetes.model.annotation.Plural;
+import io.fabric8.kubernetes.model.annotation.Singular;
+import io.fabric8.kubernetes.model.annotation.Version;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+
+/** A restore with every field kept as it is written. */
+@Group(OpenBaoKinds.GROUP)
+@Version(OpenBaoKinds.VERSION)
+@Kind("OpenBaoRestore")
+@Plural("openbaorestores")
+@Singular("openbaorestore")
+@JsonClassDescription(
+        "A restore of a cluster. Fleetgate only reads which Secrets it needs; prefer the CRD of the operator that runs it.")
+public final class OpenBaoRestore extends CustomResource<ObjectNode, ObjectNode> implements Namespaced {}
