@@ -2,7 +2,9 @@ package io.fleetgate.admission;
 
 import io.fleetgate.admission.kind.ConfigRules;
 import io.fleetgate.admission.kind.SolarRules;
+import io.fleetgate.admission.kind.TenantRules;
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.consequence.Effect;
 import io.fleetgate.consequence.Transition;
 import io.fleetgate.object.FleetObject;
@@ -14,8 +16,10 @@ import io.fleetgate.protection.Accumulated;
 import io.fleetgate.protection.BlastRadius;
 import io.fleetgate.rollout.Bearing;
 import io.fleetgate.rollout.SettledFleet;
+import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Change;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.TenantPolicy;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,15 +32,33 @@ import java.util.stream.Stream;
  * is denied for nothing but its blast radius, and any change to an object that is being deleted is allowed.
  */
 public final class AdmissionRules {
-    private final Map<GroupKind, KindRules<?>> rules = new HashMap<>();
+    private final Map<GroupKind, KindRules<?>> rules;
     private final RulePolicy policy;
     private final BlastRadius blastRadius;
+    private final TenantRules tenants;
 
+    /** The rules of an installation that leaves the settings about tenants as they are shipped. */
     public AdmissionRules(RulePolicy policy) {
-        this.policy = policy;
-        this.blastRadius = new BlastRadius(policy.blastRadius());
+        this(new HashMap<>(), policy, new BlastRadius(policy.blastRadius()), TenantPolicy.DEFAULT);
         SolarRules.all().forEach(this::add);
         add(ConfigRules.of());
+    }
+
+    private AdmissionRules(
+            Map<GroupKind, KindRules<?>> rules, RulePolicy policy, BlastRadius blastRadius, TenantPolicy tenants) {
+        this.rules = rules;
+        this.policy = policy;
+        this.blastRadius = blastRadius;
+        this.tenants = new TenantRules(tenants);
+    }
+
+    /** The same with other settings about tenants; as cheap as to be asked for with each request. */
+    public AdmissionRules with(TenantPolicy other) {
+        return new AdmissionRules(rules, policy, blastRadius, other);
+    }
+
+    public TenantPolicy tenantPolicy() {
+        return tenants.policy();
     }
 
     /**
@@ -64,7 +86,17 @@ public final class AdmissionRules {
         judgeObject(judgement, change);
         if (Bearing.isPossible(change)) {
             judgement.effect(new LazyEffect(base, alone, together, change), blastRadius);
+        } else if (change.kind().equals(OpenBaoKinds.TENANT)) {
+            judgement.consult(
+                    Rule.TENANT_HOLDER, () -> tenants.rivalry(base.snapshot(), together.snapshot(), change).stream());
         }
+        return judgement.verdict();
+    }
+
+    /** What a change of a tenant, a cluster or a restore does to boundaries, as warnings; a plan has a section for that. */
+    public Verdict previewBoundaries(Snapshot base, Change change, Allowance allowance) {
+        Judgement judgement = judgement(base, change);
+        judgement.consult(Rule.BOUNDARY_CHANGES, () -> tenants.preview(base, change, allowance));
         return judgement.verdict();
     }
 
@@ -91,10 +123,9 @@ public final class AdmissionRules {
     }
 
     private void judgeObject(Judgement judgement, Change change) {
-        KindRules<?> kindRules = rules.get(change.kind().groupKind());
-        if (kindRules != null) {
-            judgeObject(judgement, kindRules, change);
-        }
+        Optional.<KindRules<?>>ofNullable(rules.get(change.kind().groupKind()))
+                .or(() -> tenants.of(change.kind()))
+                .ifPresent(kindRules -> judgeObject(judgement, kindRules, change));
     }
 
     private static <S> void judgeObject(Judgement judgement, KindRules<S> kindRules, Change change) {

@@ -22,6 +22,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One change being judged: every rule is asked in the mode that it has where the object is. */
@@ -68,6 +70,12 @@ final class Judgement {
     void deleted(FleetObject<?> before) {
         Mode mode = modes.apply(Rule.STAYS_TERMINATING).atMost(Mode.WARN);
         weigh(mode, () -> DeletionAdvice.check(overlay, before, problem -> report(mode, problem)));
+    }
+
+    /** Asks a rule that says by itself which of its problems deny. */
+    void consult(Rule rule, Supplier<Stream<Problem>> question) {
+        Mode mode = modes.apply(rule);
+        weigh(mode, () -> question.get().forEach(problem -> report(problem.isError() ? mode : Mode.WARN, problem)));
     }
 
     /** What a change does to targets. A deletion is denied for nothing of that but its blast radius. */

@@ -1,6 +1,7 @@
 package io.fleetgate.object;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** RFC 7386: what {@code kubectl patch --type=merge} makes of an object. */
@@ -12,6 +13,25 @@ public final class MergePatch {
         ObjectNode patched = object.deepCopy();
         merge(patched, patch);
         return patched;
+    }
+
+    /** What makes one object of the other: the fields that differ, and null for those that are there no more. */
+    public static ObjectNode between(JsonNode from, ObjectNode to) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        to.properties().forEach(field -> {
+            JsonNode before = from.path(field.getKey());
+            JsonNode after = field.getValue();
+            if (!after.equals(before)) {
+                boolean isInside = after.isObject() && before.isObject();
+                patch.set(field.getKey(), isInside ? between(before, (ObjectNode) after) : after);
+            }
+        });
+        from.fieldNames().forEachRemaining(name -> {
+            if (!to.has(name)) {
+                patch.putNull(name);
+            }
+        });
+        return patch;
     }
 
     private static void merge(ObjectNode object, ObjectNode patch) {

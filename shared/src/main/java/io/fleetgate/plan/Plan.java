@@ -4,6 +4,7 @@ import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.plan.rendered.RenderedPlan;
 import io.fleetgate.problem.Severity;
 import io.fleetgate.redaction.Redaction;
+import io.fleetgate.tenancy.preview.TenantPlan;
 import java.util.List;
 import java.util.Locale;
 
@@ -15,13 +16,15 @@ import java.util.Locale;
  * @param objects sorted by group, kind, namespace, name
  * @param rendered by config; of those that the change set concerns
  * @param applied by config, what the applier would do; nothing where there is no cluster
+ * @param tenants the boundaries that the set bears on, by namespace
  */
 public record Plan(
         List<PlanProblem> problems,
         List<TargetPlan> targets,
         List<ObjectPlan> objects,
         List<RenderedPlan> rendered,
-        List<SetPlan> applied) {
+        List<SetPlan> applied,
+        List<TenantPlan> tenants) {
 
     /** The one-word answer. */
     public enum Outcome {
@@ -56,7 +59,8 @@ public record Plan(
                 + (change == 1 ? " switches, " : " switch, ")
                 + lose
                 + (lose == 1 ? " loses" : " lose")
-                + renderedSummary();
+                + renderedSummary()
+                + tenantSummary();
     }
 
     /** The same without what Secrets hold. */
@@ -66,7 +70,8 @@ public record Plan(
                 targets,
                 objects.stream().map(object -> object.redactedBy(redaction)).toList(),
                 rendered.stream().map(plan -> plan.redactedBy(redaction)).toList(),
-                applied.stream().map(plan -> plan.redactedBy(redaction)).toList());
+                applied.stream().map(plan -> plan.redactedBy(redaction)).toList(),
+                tenants);
     }
 
     /** Puts all that the plan ever shows through a redaction, for whoever wants to know what that is. */
@@ -79,6 +84,12 @@ public record Plan(
         return changed == 0
                 ? ""
                 : ", " + changed + (changed == 1 ? " config renders" : " configs render") + " otherwise";
+    }
+
+    private String tenantSummary() {
+        long changed =
+                tenants.stream().filter(plan -> !plan.objects().isEmpty()).count();
+        return changed == 0 ? "" : ", " + changed + (changed == 1 ? " boundary changes" : " boundaries change");
     }
 
     private long count(TargetChange change) {

@@ -17,6 +17,7 @@ import io.fleetgate.settlement.Settlement;
 import io.fleetgate.settlement.reach.Reach;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.preview.TenantPlan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -101,6 +102,10 @@ public final class Planner {
         size.addRendered(rendered.plans());
         List<SetPlan> applied = others.applied(base, proposed, rendered, allowance);
         blockers.addAll(others.problems(proposed, rendered));
+        Boundaries boundaries = Boundaries.of(rules.tenantPolicy(), base, proposals, proposed.changeSet());
+        List<TenantPlan> tenants = boundaries.plans(allowance);
+        tenants.forEach(tenant -> size.addObjects(tenant.objects().size()));
+        blockers.addAll(boundaries.problems(tenants, reach.targets()));
         List<PlanProblem> problems = new PlanJudge(rules, before, after, proposed).judge(reach.targets(), blockers);
         allowance.check();
         Plan plan = new Plan(
@@ -108,7 +113,8 @@ public final class Planner {
                 scope == TargetScope.ALL ? everyTarget(changed, after, size) : List.copyOf(changed),
                 objects(Writes.of(proposed, resettlement.objects()), others.objects()),
                 rendered.plans(),
-                applied);
+                applied,
+                tenants);
         return plan.redactedBy(rendered.secrets().redaction(plan::say));
     }
 

@@ -1,5 +1,6 @@
 package io.fleetgate.plan;
 
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.GroupKind;
@@ -114,7 +115,7 @@ final class Proposed {
                         "apiVersion",
                         Reason.UNKNOWN_VERSION,
                         kind.apiVersion() + " is not served for kind " + kind.name(),
-                        "use " + SolarKinds.GROUP + "/" + SolarKinds.VERSION)
+                        "use " + kind.groupKind().group() + "/" + SolarKinds.VERSION)
                 : Problem.warning(
                         "kind",
                         Reason.UNKNOWN_KIND,
@@ -123,6 +124,6 @@ final class Proposed {
     }
 
     private static boolean isOtherVersionOfKnownKind(Kind<?> kind) {
-        return SolarKinds.ALL.contains(kind);
+        return SolarKinds.ALL.contains(kind) || OpenBaoKinds.ALL.contains(kind);
     }
 }

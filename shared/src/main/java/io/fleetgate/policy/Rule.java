@@ -42,6 +42,21 @@ public enum Rule {
             Choice.FIXED,
             Mode.ENFORCE,
             "Every template of a HAProxyTemplateConfig compiles, snippets that nobody takes in included."),
+    TENANT_SPEC(
+            "tenant-spec",
+            Choice.FIXED,
+            Mode.ENFORCE,
+            "An OpenBaoTenant targets a namespace that it may, keeps it once provisioned, and has a valid quota and limits."),
+    TENANT_HOLDER(
+            "tenant-holder",
+            Choice.FIXED,
+            Mode.ENFORCE,
+            "An OpenBaoTenant that comes to a namespace becomes its holder."),
+    SECRET_REFERENCES(
+            "secret-references",
+            Choice.FIXED,
+            Mode.ENFORCE,
+            "An OpenBaoCluster or OpenBaoRestore names no system Secret of a cluster."),
     UNIQUE_NAME_FORMAT(
             "unique-name-format",
             Choice.ANY,
@@ -91,6 +106,11 @@ public enum Rule {
             Choice.ANY,
             Mode.WARN,
             "Releases on one target are deployed under names of their own."),
+    BOUNDARY_CHANGES(
+            "boundary-changes",
+            Choice.UP_TO_WARN,
+            Mode.WARN,
+            "No right, label or quota of a tenant's namespace changes."),
     LIVE_BINDINGS("live-bindings", Choice.UP_TO_WARN, Mode.WARN, "A Profile or Release that is deleted binds nothing."),
     STAYS_TERMINATING(
             "stays-terminating", Choice.UP_TO_WARN, Mode.WARN, "An object that is deleted is held by nothing.");

@@ -72,6 +72,14 @@ public enum Reason {
     TESTS_FAILED("TestsFailed"),
     /** A deletion of a config, with which goes what it applied. */
     PRUNES("Prunes"),
+    /** A tenant that reaches for what is not its own, or a reference to a reserved Secret. */
+    SECURITY_VIOLATION("SecurityViolation"),
+    /** Two claims on one namespace, of which one has no effect. */
+    SUPERSEDED("Superseded"),
+    /** Something keeps the boundary of a tenant from being made. */
+    NOT_PROVISIONED("NotProvisioned"),
+    /** One line of what appears in the boundary of a tenant, or vanishes. */
+    BOUNDARY_CHANGES("BoundaryChanges"),
     /** Advice that could not be worked out; the verdict stands without it. */
     NOT_COMPUTED("NotComputed");
 

@@ -100,6 +100,9 @@ public final class PlanJson {
         array("rendered", plan.rendered(), this::rendered);
         field("summary", JSON.textNode(plan.summary()));
         array("targets", plan.targets(), PlanJson::target);
+        if (!plan.tenants().isEmpty()) {
+            array("tenants", plan.tenants(), tenant -> TenantReport.json(tenant, allowance));
+        }
         field("verdict", JSON.textNode(plan.outcome().wireName()));
         applied("writes", plan, SetJson::writes);
     }

@@ -10,6 +10,7 @@ import io.fleetgate.resolver.Candidate;
 import io.fleetgate.rollout.Rejection;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.UndecidableException;
+import io.fleetgate.tenancy.preview.TenantPlan;
 import io.fleetgate.text.PrintableText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -60,6 +61,7 @@ public final class PlanText {
         table(TargetTable.of(plan.targets(), allowance));
         table(rejections(plan.targets()));
         table(objects(plan.objects()));
+        table(TenantReport.table(plan.tenants()));
         table(RenderedText.table(plan.rendered()));
         RenderedText.omissions(plan.rendered()).forEach(lines::add);
         table(SetText.table(plan.applied()));
@@ -67,6 +69,11 @@ public final class PlanText {
         lines.moveTo(out);
         for (ObjectPlan object : plan.objects()) {
             diff(ObjectDiff.lines(object, allowance));
+        }
+        for (TenantPlan tenant : plan.tenants()) {
+            for (TenantPlan.Difference object : tenant.objects()) {
+                diff(TenantReport.diff(object, allowance));
+            }
         }
         for (RenderedPlan rendered : plan.rendered()) {
             for (List<String> diff : RenderedDiff.all(rendered, allowance)) {

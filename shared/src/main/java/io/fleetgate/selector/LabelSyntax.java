@@ -3,7 +3,7 @@ package io.fleetgate.selector;
 import io.fleetgate.text.DnsSubdomain;
 
 /** What the Kubernetes API accepts as label keys and values. Whole-string checks over ASCII, whatever the locale. */
-final class LabelSyntax {
+public final class LabelSyntax {
     static final String KEY_RULE =
             "a label key is [prefix/]name, the name of 1 to 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit";
     static final String VALUE_RULE =
@@ -11,7 +11,8 @@ final class LabelSyntax {
 
     private LabelSyntax() {}
 
-    static boolean isKey(String key) {
+    /** Whether it is a qualified name, {@code [prefix/]name}. */
+    public static boolean isKey(String key) {
         int slash = key.indexOf('/');
         return slash < 0
                 ? isName(key)

@@ -1,4 +1,4 @@
-/** Which namespaces the operator may write into. Depends on {@code object} only. */
+/** What an installation chooses about tenants, and which kinds bear on them. Knows none of the packages below it. */
 @NullMarked
 package io.fleetgate.tenancy;
 

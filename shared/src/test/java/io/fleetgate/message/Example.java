@@ -9,6 +9,7 @@ import io.fleetgate.plan.Proposal;
 import io.fleetgate.plan.TargetScope;
 import io.fleetgate.policy.RulePolicy;
 import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.store.Change;
 import io.fleetgate.store.Snapshot;
@@ -59,6 +60,10 @@ record Example(String title, List<Problem> problems) {
     String print() {
         StringBuilder text = new StringBuilder("# ").append(title).append('\n');
         for (Problem problem : problems) {
+            if (problem.reason() == Reason.BOUNDARY_CHANGES) {
+                text.append(problem.sentence()).append('\n');
+                continue;
+            }
             text.append(problem.severity().wireName())
                     .append("  ")
                     .append(problem.reason().wireName())

@@ -91,6 +91,11 @@ class MessagesTest {
     }
 
     @Test
+    void whatIsSaidOfTenantsIsAsAgreed() throws IOException {
+        assertPrinted("tenants", TenantExamples.all());
+    }
+
+    @Test
     void whatIsSaidOfRejectedBindingsIsAsAgreed() throws IOException {
         SettledFleet fleet = new SettledFleet(Fleet.of(REJECTED), RolloutPolicy.DEFAULT);
 
@@ -120,7 +125,8 @@ class MessagesTest {
                             "planning.txt",
                             "reading.txt",
                             "rejections.txt",
-                            "rendering.txt");
+                            "rendering.txt",
+                            "tenants.txt");
         }
     }
 
@@ -142,7 +148,9 @@ class MessagesTest {
 
     @Test
     void everyMessageSaysWhatIsWrongAndWhatToDoInOneLineEach() {
-        assertThat(problems().filter(problem -> !problem.message().equals(RenderingExamples.OWN_WORDS)))
+        assertThat(problems()
+                        .filter(problem -> !problem.message().equals(RenderingExamples.OWN_WORDS))
+                        .filter(problem -> problem.reason() != Reason.BOUNDARY_CHANGES))
                 .allSatisfy(problem -> assertThat(List.of(problem.message(), problem.fix()))
                         .allSatisfy(text ->
                                 assertThat(text).isNotBlank().hasLineCount(1).doesNotEndWith(".")));
@@ -175,7 +183,8 @@ class MessagesTest {
                         ProblemExamples.planning(),
                         ConsequenceExamples.all(),
                         ProblemExamples.reading(),
-                        RenderingExamples.all())
+                        RenderingExamples.all(),
+                        TenantExamples.all())
                 .flatMap(List::stream)
                 .flatMap(example -> example.problems().stream());
     }

@@ -58,6 +58,7 @@ class SetPlanTest {
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(planner.plan(List.of(maps(1).getFirst(), SERVICE)), unknown));
+                List.of(planner.plan(List.of(maps(1).getFirst(), SERVICE)), unknown),
+                List.of());
     }
 }

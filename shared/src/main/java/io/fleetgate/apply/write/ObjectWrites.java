@@ -19,7 +19,7 @@ import java.util.Set;
 /** The writes of one config. What was decided on may be out of date; then the API server refuses each of them. */
 public record ObjectWrites(Owner owner) {
     /** No stored object has it, and a creation ignores it: an apply with it makes an object or fails, and never changes one. */
-    private static final String NO_VERSION = "1";
+    public static final String NO_VERSION = "1";
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

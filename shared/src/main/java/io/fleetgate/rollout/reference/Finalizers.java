@@ -1,6 +1,7 @@
 package io.fleetgate.rollout.reference;
 
 import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.apply.Marks;
 import io.fleetgate.object.FleetObject;
@@ -49,7 +50,7 @@ public final class Finalizers {
     public static Stream<String> foreign(FleetObject<?> object) {
         return object.metadata().finalizers().stream()
                 .filter(finalizer ->
-                        !isOfTheOperator(object.kind(), finalizer) && !isOfTheApplier(object.kind(), finalizer));
+                        !isOfTheOperator(object.kind(), finalizer) && !isBesideTheFleet(object.kind(), finalizer));
     }
 
     /** Whether an object has the finalizer that holds it for what refers to it; without one of its kind it has none. */
@@ -73,9 +74,10 @@ public final class Finalizers {
         return List.copyOf(finalizers);
     }
 
-    /** It comes and goes with what a config has applied, which is no part of the fleet. */
-    private static boolean isOfTheApplier(Kind<?> kind, String finalizer) {
-        return kind.equals(HapticKinds.TEMPLATE_CONFIG) && finalizer.equals(Marks.FINALIZER);
+    /** It comes and goes with what a config has applied or a tenant was given, which is no part of the fleet. */
+    private static boolean isBesideTheFleet(Kind<?> kind, String finalizer) {
+        return (kind.equals(HapticKinds.TEMPLATE_CONFIG) && finalizer.equals(Marks.FINALIZER))
+                || (kind.equals(OpenBaoKinds.TENANT) && finalizer.equals(OpenBaoKinds.TENANT_FINALIZER));
     }
 
     private static boolean isOfTheOperator(Kind<?> kind, String finalizer) {

@@ -66,7 +66,8 @@ public final class StatusDocument {
         return null;
     }
 
-    private static ObjectNode written(ConditionState state, JsonNode stored, long generation) {
+    /** One condition in place of the stored one; it has no time where it flips. */
+    public static ObjectNode written(ConditionState state, JsonNode stored, long generation) {
         ObjectNode condition = JSON.objectNode();
         condition.put("type", state.type()).put("status", state.status().wireName());
         if (generation > 0) {

@@ -1,0 +1,133 @@
+package io.fleetgate.admission.kind;
+
+import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.api.openbao.OpenBaoTenantSpec;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.Kind;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.policy.Rule;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
+import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Change;
+import io.fleetgate.store.ChangeSet;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.TenantPolicy;
+import io.fleetgate.tenancy.boundary.Allowlist;
+import io.fleetgate.tenancy.boundary.StoredBoundary;
+import io.fleetgate.tenancy.claim.Claim;
+import io.fleetgate.tenancy.claim.Claims;
+import io.fleetgate.tenancy.claim.Targeting;
+import io.fleetgate.tenancy.preview.BoundaryWarnings;
+import io.fleetgate.tenancy.preview.TenantPlanner;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rules of tenants, and of the clusters and restores in their namespaces. The provisioner holds what is stored to the same ones. */
+public record TenantRules(TenantPolicy policy) {
+
+    /** Those about one object by itself; empty for a kind of another group. */
+    public Optional<KindRules<?>> of(Kind<?> kind) {
+        return Stream.<KindRules<?>>of(
+                        KindRules.of(OpenBaoKinds.TENANT)
+                                .always(
+                                        Rule.TENANT_SPEC,
+                                        (tenant, problems) ->
+                                                claim(tenant).problems().forEach(problems))
+                                .onUpdate(Rule.TENANT_SPEC, this::checkTarget)
+                                .build(),
+                        KindRules.of(OpenBaoKinds.CLUSTER)
+                                .always(Rule.SECRET_REFERENCES, Allowlist::check)
+                                .build(),
+                        KindRules.of(OpenBaoKinds.RESTORE)
+                                .always(Rule.SECRET_REFERENCES, Allowlist::check)
+                                .build())
+                .filter(rules -> rules.kind().equals(kind))
+                .findFirst();
+    }
+
+    /**
+     * What is said of a claim that comes to a namespace which another holds: an error, or a warning where it takes the namespace over.
+     * It is the younger of the two whatever its timestamp says, which only counts seconds.
+     *
+     * @param together the base with the whole change set
+     */
+    public Optional<Problem> rivalry(Snapshot base, Snapshot together, Change change) {
+        if (!isNewcomer(change)) {
+            return Optional.empty();
+        }
+        Claim newcomer = claim(change.after());
+        String namespace = newcomer.namespace();
+        StoredBoundary stored = new StoredBoundary(together, namespace);
+        List<Claim> claims = Claims.on(together, namespace, policy).all();
+        Set<ObjectKey> earlier = Stream.concat(
+                        Claims.on(base, namespace, policy).all().stream().map(Claim::key),
+                        claims.stream().map(Claim::key).takeWhile(key -> !key.equals(newcomer.key())))
+                .collect(Collectors.toSet());
+        return new Claims(claims.stream()
+                        .filter(claim -> earlier.contains(claim.key()))
+                        .toList())
+                .holder(stored::isOccupied)
+                .filter(holder -> !holder.tenant().isTerminating() || stored.isOccupied())
+                .map(holder -> rivalry(newcomer, holder));
+    }
+
+    /** What one change does to boundaries; nothing where it leaves the spec alone. */
+    public Stream<Problem> preview(Snapshot base, Change change, Allowance allowance) {
+        if (change instanceof Change.Update(FleetObject<?> before, FleetObject<?> after)
+                && before.spec().equals(after.spec())) {
+            return Stream.empty();
+        }
+        return new TenantPlanner(policy)
+                .plan(base, ChangeSet.of(change), allowance).stream()
+                        .filter(plan -> plan.waitsFor().isEmpty() || !(change instanceof Change.Delete))
+                        .flatMap(plan ->
+                                Stream.concat(BoundaryWarnings.obstacles(plan), BoundaryWarnings.changes(plan)));
+    }
+
+    private boolean isNewcomer(Change change) {
+        return change.kind().equals(OpenBaoKinds.TENANT)
+                && !change.after().isTerminating()
+                && claim(change.after()).isAuthorized()
+                && !(change instanceof Change.Update update
+                        && claim(update.before())
+                                .namespace()
+                                .equals(claim(update.after()).namespace()));
+    }
+
+    private static Problem rivalry(Claim newcomer, Claim holder) {
+        String other = holder.shownTo(newcomer.key().namespace());
+        return newcomer.isTrusted() && !holder.isTrusted()
+                ? Problem.warning(
+                        Targeting.PATH,
+                        Reason.SUPERSEDED,
+                        "takes the namespace over from " + other + ", which becomes Superseded",
+                        "have that one deleted")
+                : Problem.error(
+                        Targeting.PATH,
+                        Reason.SUPERSEDED,
+                        "namespace " + newcomer.namespace() + " is held by " + other
+                                + ", so this one would have no effect",
+                        "have that tenant changed instead");
+    }
+
+    /** Where a target was changed past admission, it may be changed back. */
+    private void checkTarget(
+            FleetObject<OpenBaoTenantSpec> before, FleetObject<OpenBaoTenantSpec> after, Consumer<Problem> problems) {
+        Claim stored = claim(before);
+        if (stored.hasBegun()
+                && !List.of(stored.namespace(), before.spec().targetNamespace())
+                        .contains(after.spec().targetNamespace())) {
+            problems.accept(Targeting.immutable(stored.namespace()));
+        }
+    }
+
+    private Claim claim(FleetObject<?> tenant) {
+        return new Claim(OpenBaoKinds.TENANT.cast(tenant), policy);
+    }
+}

@@ -1,0 +1,108 @@
+package io.fleetgate.tenancy.provision;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.Kind;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.TenantPolicy;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What the API server has to enforce before anything is provisioned. The delegate may write any rules into a Role; it is these policies
+ * that say which. They are checked for being in force, not for what they say: who may edit them may do anything.
+ */
+public record AdmissionDependencies(Snapshot snapshot, TenantPolicy policy) {
+
+    /** The registration of the webhook, which can stand in for the policy of the targeting rule. */
+    public static final String REGISTRATION = "fleetgate-tenants";
+
+    private static final String DELEGATE = "fleetgate-tenant-delegate";
+    private static final String CLEANUP = "fleetgate-tenant-cleanup";
+    private static final String PROVISIONER = "fleetgate-tenant-provisioner";
+    private static final String TARGETING = "fleetgate-tenant-targeting";
+
+    /** The policies and their bindings. */
+    public static final Set<String> NAMES = Set.of(DELEGATE, CLEANUP, CLEANUP + "-trusted", PROVISIONER, TARGETING);
+
+    /** What is missing, a phrase each. */
+    public List<String> missing() {
+        return Stream.of(
+                        ofDelegate(DELEGATE),
+                        ofDelegate(CLEANUP).or(() -> ofBinding(CLEANUP + "-trusted", CLEANUP)),
+                        ofPolicy(PROVISIONER),
+                        ofPolicy(TARGETING).filter(_ -> !isWebhookAsked()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** What is missing, and what to do. */
+    public static String sentence(List<String> missing) {
+        return "nothing is written while " + String.join(", and ", missing)
+                + "; have Fleetgate's admission policies for tenants applied";
+    }
+
+    private Optional<String> ofDelegate(String name) {
+        String quoted = "'" + policy.delegateUser() + "'";
+        return ofPolicy(name)
+                .or(() -> flaw(
+                        TenancyKinds.POLICY,
+                        name,
+                        spec -> spec.path("matchConditions").toString().contains(quoted),
+                        "is not about " + quoted));
+    }
+
+    private Optional<String> ofPolicy(String name) {
+        return flaw(
+                        TenancyKinds.POLICY,
+                        name,
+                        spec -> failsClosed(spec) && !spec.path("validations").isEmpty(),
+                        "does not validate with failurePolicy Fail")
+                .or(() -> ofBinding(name, name));
+    }
+
+    private Optional<String> ofBinding(String name, String policyName) {
+        return flaw(
+                TenancyKinds.POLICY_BINDING,
+                name,
+                spec -> spec.path("policyName").asText().equals(policyName)
+                        && has(spec.path("validationActions"), "Deny")
+                        && spec.path("matchResources").valueStream().allMatch(JsonNode::isEmpty),
+                "does not Deny by that policy everywhere");
+    }
+
+    private Optional<String> flaw(Kind<JsonNode> kind, String name, Predicate<JsonNode> isRight, String otherwise) {
+        Optional<JsonNode> spec = snapshot.find(kind, new ObjectKey("", name)).map(FleetObject::spec);
+        return spec.filter(isRight).isPresent()
+                ? Optional.empty()
+                : Optional.of(kind.name() + " " + name + " " + (spec.isEmpty() ? "is missing" : otherwise));
+    }
+
+    private boolean isWebhookAsked() {
+        return snapshot.find(TenancyKinds.WEBHOOKS, new ObjectKey("", REGISTRATION)).stream()
+                .flatMap(
+                        registration -> registration.document().path("webhooks").valueStream())
+                .filter(webhook -> failsClosed(webhook)
+                        && webhook.path("namespaceSelector").isEmpty()
+                        && webhook.path("objectSelector").isEmpty())
+                .flatMap(webhook -> webhook.path("rules").valueStream())
+                .anyMatch(rule -> has(rule.path("apiGroups"), OpenBaoKinds.GROUP)
+                        && has(rule.path("resources"), OpenBaoKinds.TENANT.plural())
+                        && has(rule.path("operations"), "CREATE")
+                        && has(rule.path("operations"), "UPDATE"));
+    }
+
+    private static boolean failsClosed(JsonNode guard) {
+        return guard.path("failurePolicy").asText("Fail").equals("Fail");
+    }
+
+    private static boolean has(JsonNode list, String word) {
+        return list.valueStream().map(JsonNode::asText).anyMatch(Set.of(word, "*")::contains);
+    }
+}

@@ -1,0 +1,67 @@
+package io.fleetgate.tenancy.provision;
+
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.ObjectId;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
+import io.fleetgate.text.FirstFew;
+import java.util.List;
+import java.util.Map;
+
+/** How a claim stands: its condition {@code Provisioned}. */
+public record ClaimState(Cause cause, String message) {
+
+    /** The reasons of the condition; their wire names are API. */
+    public enum Cause {
+        PROVISIONED("Provisioned"),
+        /** The tenant is being deleted, and its boundary is kept up for what still lives in it. */
+        DELETION_BLOCKED("DeletionBlocked"),
+        SECURITY_VIOLATION("SecurityViolation"),
+        INVALID_SPEC("InvalidSpec"),
+        TARGET_CHANGED("TargetChanged"),
+        SUPERSEDED("Superseded"),
+        NAME_TAKEN("NameTaken"),
+        NAMESPACE_NOT_FOUND("NamespaceNotFound"),
+        NAMESPACE_TERMINATING("NamespaceTerminating"),
+        OBJECT_TERMINATING("ObjectTerminating"),
+        ADMISSION_NOT_READY("AdmissionPoliciesNotReady"),
+        QUOTA_EXCEEDED("QuotaExceeded"),
+        WRITE_FAILED("WriteFailed"),
+        /** The tenant is being deleted, and the provisioner has nothing more to do for it. */
+        RELEASED("Released");
+
+        private final String wireName;
+
+        Cause(String wireName) {
+            this.wireName = wireName;
+        }
+
+        public String wireName() {
+            return wireName;
+        }
+
+        /** The state with this reason. */
+        public ClaimState because(String message) {
+            return new ClaimState(this, message);
+        }
+    }
+
+    static final ClaimState RELEASED = Cause.RELEASED.because("is deleted, and holds no namespace any more");
+
+    /** Of a claim in which admission finds these problems, at least one; the first gives the reason. */
+    static ClaimState refused(List<Problem> problems) {
+        return Map.of(Reason.SECURITY_VIOLATION, Cause.SECURITY_VIOLATION, Reason.IMMUTABLE, Cause.TARGET_CHANGED)
+                .getOrDefault(problems.getFirst().reason(), Cause.INVALID_SPEC)
+                .because(FirstFew.of(problems.stream().map(Problem::sentence).toList()));
+    }
+
+    /** Of a claim that waits for an object to go. */
+    static ClaimState waitingFor(FleetObject<?> terminating) {
+        return Cause.OBJECT_TERMINATING.because(ObjectId.of(terminating) + " is being deleted, and held by finalizer "
+                + FirstFew.of(terminating.metadata().finalizers()) + "; have that removed");
+    }
+
+    public boolean isProvisioned() {
+        return cause == Cause.PROVISIONED || cause == Cause.DELETION_BLOCKED;
+    }
+}
