@@ -176,6 +176,7 @@
                   <arguments>
                     <argument>${project.basedir}/../deploy/kubernetes/operator-access.yaml</argument>
                     <argument>${project.basedir}/../deploy/kubernetes/operator-registry-credentials.yaml</argument>
+                    <argument>${project.basedir}/../deploy/kubernetes/tenants/roles.yaml</argument>
                   </arguments>
                 </configuration>
               </execution>

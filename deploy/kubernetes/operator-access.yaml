@@ -126,7 +126,7 @@ rules:
     resources:
       - rolebindings
     resourceNames: [openbao-operator-tenant-rolebinding]
-    verbs: [get]
+    verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

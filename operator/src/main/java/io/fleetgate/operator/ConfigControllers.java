@@ -9,17 +9,18 @@ import io.fleetgate.operator.config.OperatorConfig;
 import io.fleetgate.operator.coordinator.ConfigStore;
 import io.fleetgate.operator.coordinator.Coordinator;
 import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.leader.ControllerGroup;
 import io.fleetgate.operator.leader.LeadershipListener;
+import io.fleetgate.operator.leader.Listeners;
 import io.fleetgate.operator.reconcile.StepObserver;
 import io.fleetgate.operator.registration.Registrar;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** All that is done for HAProxyTemplateConfigs: what they judge is registered, and what they render is applied. */
-final class ConfigControllers implements AutoCloseable {
+final class ConfigControllers implements ControllerGroup {
     private final ConfigStore configs;
     private final Registrar registrar;
     private final Coordinator coordinator;
@@ -39,22 +40,26 @@ final class ConfigControllers implements AutoCloseable {
         this.coordinator = new Coordinator(
                 new Coordinator.Parts(clients, configs, gateway, observer),
                 new Coordinator.Settings(
-                        config.scope(), config.configScope(), config.tenancy(), reads, config.applyInterval()),
+                        config.scope(),
+                        config.configScope(),
+                        config.tenants().tenancy(),
+                        reads,
+                        config.applyInterval()),
                 registry);
     }
 
-    /** To be told when this replica leads, and when it does no more. */
-    Stream<LeadershipListener> leadershipListeners() {
-        return Stream.of(registrar, coordinator);
+    @Override
+    public LeadershipListener leadershipListener() {
+        return new Listeners(List.of(registrar, coordinator));
     }
 
-    /** What is wrong with this process, a sentence each. */
-    List<String> missing() {
+    @Override
+    public List<String> missing() {
         return coordinator.missing();
     }
 
-    /** What keeps changes of watched objects from being judged, a sentence each. */
-    List<String> notices() {
+    @Override
+    public List<String> notices() {
         return registrar.notices();
     }
 

@@ -9,9 +9,11 @@ import io.fleetgate.operator.events.EventRecorder;
 import io.fleetgate.operator.gateway.Fence;
 import io.fleetgate.operator.gateway.WriteGateway;
 import io.fleetgate.operator.gateway.WriteLimits;
+import io.fleetgate.operator.leader.ControllerGroup;
 import io.fleetgate.operator.leader.LeadershipListener;
 import io.fleetgate.operator.reconcile.FleetCounts;
 import io.fleetgate.operator.reconcile.FleetMetrics;
+import io.fleetgate.operator.reconcile.Handoffs;
 import io.fleetgate.operator.reconcile.Pass;
 import io.fleetgate.operator.reconcile.ReconcileMetrics;
 import io.fleetgate.operator.reconcile.Reconciler;
@@ -24,6 +26,7 @@ import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.settlement.FleetIndexes;
 import io.fleetgate.store.Projection;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.Tenancy;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -32,11 +35,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** All controllers of one process: what is known of the fleet, what is decided about it, and the one way to write. */
-final class FleetControllers implements AutoCloseable {
+final class FleetControllers implements ControllerGroup {
     private final FleetStore store;
     private final KubernetesClient writer;
     private final WriteGateway gateway;
     private final Optional<TagDeletion> tags;
+    private final Optional<Handoffs> handoffs;
     private final Reconciler reconciler;
 
     /**
@@ -51,6 +55,7 @@ final class FleetControllers implements AutoCloseable {
             RolloutPolicy rollout,
             Optional<TokenServers> tokenServers,
             Scope scope,
+            Tenancy tenancy,
             WriteLimits writes,
             Duration resync) {}
 
@@ -73,8 +78,12 @@ final class FleetControllers implements AutoCloseable {
         this.gateway = new WriteGateway(writer, fence, new StoreAnswers(store), settings.writes(), registry);
         this.tags = settings.tokenServers()
                 .map(servers -> new TagDeletion(writer, servers, fence, triggers::lookAt, registry));
+        this.handoffs = settings.tenancy() instanceof Tenancy.Multi multi
+                ? Optional.of(new Handoffs(clients.get(), settings.reads(), multi, triggers::lookAt))
+                : Optional.empty();
         this.reconciler = new Reconciler(
-                triggers, new Pass(this::snapshot, settings.rollout(), settings.scope(), gateway, tags, observer));
+                triggers,
+                new Pass(this::snapshot, settings.rollout(), settings.scope(), handoffs, gateway, tags, observer));
         reconciler.start(settings.writes().atOnce(), settings.resync());
         ReconcileMetrics.addTo(registry, reconciler, store, this::isQuiet);
         FleetMetrics.addTo(registry, this::snapshot);
@@ -95,19 +104,20 @@ final class FleetControllers implements AutoCloseable {
         return gateway;
     }
 
-    /** To be told when this replica leads, and when it does no more. */
-    LeadershipListener leadershipListener() {
+    @Override
+    public LeadershipListener leadershipListener() {
         return reconciler;
     }
 
-    /** Waits until the fleet has been read once. */
-    void awaitRead() throws InterruptedException {
+    @Override
+    public void awaitRead() throws InterruptedException {
         store.awaitComplete();
     }
 
-    /** What is missing for decisions, one sentence each. */
-    List<String> missing() {
-        return store.missing();
+    @Override
+    public List<String> missing() {
+        return Stream.concat(store.missing().stream(), handoffs.stream().flatMap(gate -> gate.missing().stream()))
+                .toList();
     }
 
     /**
@@ -121,9 +131,10 @@ final class FleetControllers implements AutoCloseable {
                 && reconciler.isQuiet();
     }
 
-    /** What an operator should know though decisions are made, a sentence each. */
-    List<String> notices() {
-        return store.notices();
+    @Override
+    public List<String> notices() {
+        return Stream.concat(store.notices().stream(), handoffs.flatMap(Handoffs::notice).stream())
+                .toList();
     }
 
     private Snapshot snapshot() {
@@ -137,6 +148,7 @@ final class FleetControllers implements AutoCloseable {
         tags.ifPresent(TagDeletion::close);
         drain();
         store.close();
+        handoffs.ifPresent(Handoffs::close);
         writer.close();
     }
 

@@ -12,25 +12,26 @@ import io.fleetgate.operator.config.OperatorConfig;
 import io.fleetgate.operator.events.EventRecorder;
 import io.fleetgate.operator.health.HealthServer;
 import io.fleetgate.operator.health.Metrics;
+import io.fleetgate.operator.leader.ControllerGroup;
 import io.fleetgate.operator.leader.LeaderMetrics;
 import io.fleetgate.operator.leader.Leadership;
 import io.fleetgate.operator.leader.LeaseElection;
 import io.fleetgate.operator.leader.Listeners;
 import io.fleetgate.operator.leader.OnlyReplica;
 import io.fleetgate.operator.leader.ReplicaIdentity;
+import io.fleetgate.operator.provisioner.Provisioner;
 import io.fleetgate.operator.reconcile.StepLog;
 import io.fleetgate.process.ListenAddress;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The parts of the process and how they hang together. */
 final class Operator implements AutoCloseable {
     private final Leadership leadership;
-    private final FleetControllers controllers;
-    private final Optional<ConfigControllers> configs;
+    private final List<ControllerGroup> groups;
     private final HealthServer health;
     private final EventRecorder events;
 
@@ -47,38 +48,25 @@ final class Operator implements AutoCloseable {
         ReplicaIdentity replica = ReplicaIdentity.create();
         this.leadership = leadership(config, replica);
         this.events = new EventRecorder(replica.text(), metrics.registry());
-        this.controllers = new FleetControllers(
-                () -> ClusterClient.create(config.kubeconfig()),
-                new FleetControllers.Settings(
-                        ReadTimes.within(config.staleAfter()),
-                        config.rollout(),
-                        config.tokenServers(),
-                        config.scope(),
-                        config.writes(),
-                        config.resync()),
-                leadership,
-                new StepLog().and(events),
-                metrics.registry());
+        this.groups = config.scope().controllers().contains(ControllerName.TENANTS)
+                ? List.of(provisioner(config, metrics.registry()))
+                : controllers(config, metrics.registry());
         LeaderMetrics.addTo(metrics.registry(), leadership);
-        controllers.send(events);
-        this.configs = config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
-                ? Optional.of(new ConfigControllers(config, controllers.gateway(), events, metrics.registry()))
-                : Optional.empty();
     }
 
     /** Serves health and takes part in the election; returns the address of the health server with its real port. */
     ListenAddress start() {
         ListenAddress address = health.start();
-        leadership.start(new Listeners(Stream.concat(
-                        Stream.of(controllers.leadershipListener()),
-                        configs.stream().flatMap(ConfigControllers::leadershipListeners))
-                .toList()));
+        leadership.start(new Listeners(
+                groups.stream().map(ControllerGroup::leadershipListener).toList()));
         return address;
     }
 
     /** Waits until the fleet has been read once. */
     void awaitReady() throws InterruptedException {
-        controllers.awaitRead();
+        for (ControllerGroup group : groups) {
+            group.awaitRead();
+        }
     }
 
     /** Leads no more before anything else ends. */
@@ -86,24 +74,51 @@ final class Operator implements AutoCloseable {
     public void close() {
         leadership.close();
         events.close();
-        configs.ifPresent(ConfigControllers::close);
-        controllers.close();
+        groups.reversed().forEach(ControllerGroup::close);
         health.close();
     }
 
+    private Provisioner provisioner(OperatorConfig config, MeterRegistry registry) {
+        return new Provisioner(
+                ClusterClient.create(config.kubeconfig()),
+                new Provisioner.Settings(
+                        config.tenants(),
+                        config.scope(),
+                        ReadTimes.within(config.staleAfter()),
+                        config.writes(),
+                        config.resync()),
+                leadership,
+                events,
+                registry);
+    }
+
+    private List<ControllerGroup> controllers(OperatorConfig config, MeterRegistry registry) throws IOException {
+        FleetControllers fleet = new FleetControllers(
+                () -> ClusterClient.create(config.kubeconfig()),
+                new FleetControllers.Settings(
+                        ReadTimes.within(config.staleAfter()),
+                        config.rollout(),
+                        config.tokenServers(),
+                        config.scope(),
+                        config.tenants().tenancy(),
+                        config.writes(),
+                        config.resync()),
+                leadership,
+                new StepLog().and(events),
+                registry);
+        fleet.send(events);
+        return config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
+                ? List.of(fleet, new ConfigControllers(config, fleet.gateway(), events, registry))
+                : List.of(fleet);
+    }
+
     private List<String> missing() {
-        return Stream.of(
-                        controllers.missing(),
-                        leadership.missing(),
-                        configs.map(ConfigControllers::missing).orElse(List.of()))
-                .flatMap(List::stream)
+        return Stream.concat(groups.stream().flatMap(group -> group.missing().stream()), leadership.missing().stream())
                 .toList();
     }
 
     private List<String> notices() {
-        return Stream.concat(
-                        controllers.notices().stream(), configs.stream().flatMap(parts -> parts.notices().stream()))
-                .toList();
+        return groups.stream().flatMap(group -> group.notices().stream()).toList();
     }
 
     private static Leadership leadership(OperatorConfig config, ReplicaIdentity replica) throws IOException {

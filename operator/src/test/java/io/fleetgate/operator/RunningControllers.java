@@ -18,6 +18,7 @@ import io.fleetgate.operator.leader.ReplicaIdentity;
 import io.fleetgate.operator.reconcile.StepObserver;
 import io.fleetgate.operator.registry.TokenServers;
 import io.fleetgate.rollout.RolloutPolicy;
+import io.fleetgate.tenancy.Tenancy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -105,6 +106,22 @@ public final class RunningControllers implements AutoCloseable {
             ReadTimes reads,
             Tags tags,
             StepObserver observer) {
+        this(server, leadership, patience, reads, tags, observer, new Tenancy.Single());
+    }
+
+    /** Such that wait for namespaces to be handed over. */
+    RunningControllers(InMemoryApiServer server, Tenancy tenancy) {
+        this(server, new OnlyReplica(), LONG, impatient(LONG), Tags.LEFT, (_, _, _) -> {}, tenancy);
+    }
+
+    private RunningControllers(
+            InMemoryApiServer server,
+            Leadership leadership,
+            Duration patience,
+            ReadTimes reads,
+            Tags tags,
+            StepObserver observer,
+            Tenancy tenancy) {
         this.server = server;
         this.leadership = leadership;
         controllers = new FleetControllers(
@@ -114,6 +131,7 @@ public final class RunningControllers implements AutoCloseable {
                         RolloutPolicy.DEFAULT,
                         tags == Tags.DELETED ? Optional.of(TokenServers.OWN) : Optional.empty(),
                         new Scope(EnumSet.allOf(ControllerName.class), Set.of()),
+                        tenancy,
                         new WriteLimits(16, 100_000),
                         Duration.ofHours(1)),
                 () -> Collections.min(List.of(leadership.left(), patience)),
@@ -153,7 +171,7 @@ public final class RunningControllers implements AutoCloseable {
     }
 
     /** Waits until something is so. */
-    static void await(String what, BooleanSupplier isSo) {
+    public static void await(String what, BooleanSupplier isSo) {
         long end = System.nanoTime() + LONG.toNanos();
         while (!isSo.getAsBoolean()) {
             assertThat(System.nanoTime()).as(what).isLessThan(end);

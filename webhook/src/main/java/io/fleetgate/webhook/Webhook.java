@@ -2,16 +2,20 @@ package io.fleetgate.webhook;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.certs.TlsMaterial;
 import io.fleetgate.certs.directory.CertificateDirectory;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.informer.FleetStore;
+import io.fleetgate.cluster.informer.Interest;
+import io.fleetgate.cluster.informer.StoreListener;
 import io.fleetgate.cluster.live.PreviewedCluster;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.read.ConfigMapReader;
 import io.fleetgate.cluster.resource.ResourceInformers;
 import io.fleetgate.cluster.schema.FollowedApis;
+import io.fleetgate.cluster.tenancy.TenancyInterests;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.haproxy.ChildLimits;
 import io.fleetgate.haproxy.HaproxyBinary;
@@ -21,6 +25,12 @@ import io.fleetgate.plan.Planner;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.settlement.FleetIndexes;
+import io.fleetgate.store.Completeness;
+import io.fleetgate.store.Projection;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.claim.Claims;
 import io.fleetgate.webhook.config.HaproxyChoice;
 import io.fleetgate.webhook.config.RulesLocation;
 import io.fleetgate.webhook.config.StoreLocation;
@@ -58,6 +68,7 @@ import io.javalin.config.RoutesConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -70,8 +81,13 @@ import org.slf4j.LoggerFactory;
 /** The parts of the process and how they hang together. */
 final class Webhook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
-    private static final List<Kind<?>> KINDS =
+    private static final List<Kind<?>> FLEET =
             Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream()).toList();
+    private static final List<Kind<?>> KINDS =
+            Stream.concat(FLEET.stream(), OpenBaoKinds.ALL.stream()).toList();
+    private static final List<Projection<?>> INDEXES = Stream.<Projection<?>>concat(
+                    FleetIndexes.ALL.stream(), Stream.of(Claims.BY_NAMESPACE))
+            .toList();
     private static final int LARGEST_BODY = 8 * 1024 * 1024;
     private static final int LARGEST_BODIES_AT_ONCE = 2;
     private static final int PLANS_AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
@@ -100,7 +116,7 @@ final class Webhook implements AutoCloseable {
         KindCatalog kinds = new KindCatalog(KINDS);
         HealthRoutes health = new HealthRoutes(this::missing, this::notices);
         Metrics metrics = new Metrics();
-        StoreMetrics.addTo(metrics, feed, KINDS);
+        StoreMetrics.addTo(metrics, feed, config.tenants().tenancy() instanceof Tenancy.Multi ? KINDS : FLEET);
         ValidateHandler validate = new ValidateHandler(
                 kinds,
                 feed::snapshot,
@@ -127,7 +143,7 @@ final class Webhook implements AutoCloseable {
     static Webhook of(WebhookConfig config) {
         TlsMaterial tls = certificates(config);
         RuleSource rules = rules(config);
-        Judge judge = new FleetJudge(rules::current, config.rollout());
+        Judge judge = new FleetJudge(() -> rules.current().with(config.tenants()), config.rollout());
         return switch (config.store()) {
             case StoreLocation.Cluster() -> {
                 ReadTimes reads = ReadTimes.within(config.staleAfter());
@@ -135,19 +151,35 @@ final class Webhook implements AutoCloseable {
                 ClusterWatchedFeed watched = ClusterWatchedFeed.start(
                         ResourceInformers.start(client, reads, config.scope()),
                         FollowedApis.start(ClusterClient.create(config.kubeconfig())),
-                        new PreviewedCluster(new ApiServer(client), reads, config.tenancy()),
+                        new PreviewedCluster(
+                                new ApiServer(client), reads, config.tenants().tenancy()),
                         config.scope());
-                Feed feed = new ClusterFeed(FleetStore.start(
-                        ClusterClient.create(config.kubeconfig()), KINDS, FleetIndexes.ALL, reads, watched));
+                Feed feed = new ClusterFeed(store(config, reads, watched));
                 yield new Webhook(config, tls, feed, watched, rules, judge);
             }
             case StoreLocation.Directory(Path folder) -> {
-                DirectoryFeed feed = DirectoryFeed.read(folder, KINDS, FleetIndexes.ALL);
+                DirectoryFeed feed = DirectoryFeed.read(folder, KINDS, INDEXES);
                 GivenWatchedFeed watched = watched(feed, config.scope());
-                LoadWarnings.of(feed, rules.current(), watched::isSeen).forEach(LOG::warn);
+                LoadWarnings.of(feed, rules.current().with(config.tenants()), watched::isSeen)
+                        .forEach(LOG::warn);
                 yield new Webhook(config, tls, feed, watched, rules, judge);
             }
         };
+    }
+
+    /** An installation without tenants needs neither their CRDs nor the right to read Roles. */
+    private static FleetStore store(WebhookConfig config, ReadTimes reads, StoreListener listener) {
+        Snapshot empty = Snapshot.empty(KINDS, INDEXES);
+        List<Interest> interests = new ArrayList<>(Interest.inAll(FLEET));
+        if (config.tenants().tenancy() instanceof Tenancy.Multi) {
+            interests.addAll(TenancyInterests.ofPreviews());
+        } else {
+            for (Kind<?> kind : TenancyKinds.ALL) {
+                empty = empty.with(
+                        kind, new Completeness.ReadFailed("the webhook reads tenants only with --tenancy=multi"));
+            }
+        }
+        return FleetStore.start(ClusterClient.create(config.kubeconfig()), empty, interests, reads, listener);
     }
 
     /** What configs see of a folder: everything that is in it. */
@@ -195,7 +227,7 @@ final class Webhook implements AutoCloseable {
     }
 
     private DryRunRoutes dryRun(WebhookConfig config, KindCatalog kinds, PlanMetrics metrics) {
-        Supplier<Planner> planner = () -> new Planner(rules.current(), config.rollout());
+        Supplier<Planner> planner = () -> new Planner(rules.current().with(config.tenants()), config.rollout());
         return new DryRunRoutes(
                 feed::snapshot,
                 judges::configs,

@@ -18,7 +18,7 @@ public final class ScopeSettings {
             "trusted-namespaces",
             "NAME,...",
             "",
-            "The namespaces whose HAProxyTemplateConfigs may watch everything; those of all others see their own namespace. "
+            "The namespaces whose HAProxyTemplateConfigs may watch everything, and whose tenants may target other namespaces. "
                     + "None given: the one that the process runs in, fleetgate-system outside of a cluster.");
 
     private static final Setting GRANTS = new Setting(

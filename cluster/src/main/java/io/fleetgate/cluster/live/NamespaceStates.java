@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What one pass needs to know of namespaces, each asked once and only when it matters. Safe for any number of threads. */
-final class NamespaceStates {
+public final class NamespaceStates {
     private final ApiServer server;
     private final Tenancy tenancy;
     private final Map<String, Optional<String>> handoffs = new HashMap<>();
     private final Map<String, Boolean> going = new HashMap<>();
 
-    NamespaceStates(ApiServer server, Tenancy tenancy) {
+    public NamespaceStates(ApiServer server, Tenancy tenancy) {
         this.server = server;
         this.tenancy = tenancy;
     }
@@ -32,7 +32,8 @@ final class NamespaceStates {
                 : Optional.empty();
     }
 
-    synchronized boolean isGoing(String namespace) {
+    /** Whether it is being deleted, or gone; false where that cannot be read. */
+    public synchronized boolean isGoing(String namespace) {
         return !namespace.isEmpty() && going.computeIfAbsent(namespace, this::askWhetherGoing);
     }
 

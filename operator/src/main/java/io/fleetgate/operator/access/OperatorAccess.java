@@ -67,8 +67,9 @@ public final class OperatorAccess {
                     "rbac.authorization.k8s.io",
                     List.of("rolebindings"),
                     List.of(Tenancy.Multi.MARKER),
-                    List.of("get")));
-    private static final Set<Permission> WRITES = Stream.of(WRITING, List.of(EVENTS), REGISTERING, APPLYING)
+                    List.of("get", "list", "watch")));
+    private static final Set<Permission> WRITES = Stream.of(
+                    WRITING, List.of(EVENTS), REGISTERING, APPLYING, TenantAccess.ofProvisioner())
             .flatMap(List::stream)
             .flatMap(AccessRule::permissions)
             .collect(Collectors.toUnmodifiableSet());

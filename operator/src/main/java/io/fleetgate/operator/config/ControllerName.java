@@ -18,11 +18,19 @@ public enum ControllerName {
     RENDERTASK,
     RENDERARTIFACT,
     REFERENCEGRANT,
-    HAPROXYTEMPLATECONFIG;
+    HAPROXYTEMPLATECONFIG,
+    /** The provisioner, which shares its process with no other. */
+    TENANTS;
 
     /** The names of all, separated by commas. */
     static final String NAMES =
             Arrays.stream(values()).map(ControllerName::toString).collect(Collectors.joining(","));
+
+    /** Those that run unless it is said which. */
+    static final String USUAL = Arrays.stream(values())
+            .filter(name -> name != TENANTS)
+            .map(ControllerName::toString)
+            .collect(Collectors.joining(","));
 
     static Optional<ControllerName> of(String name) {
         return Arrays.stream(values())

@@ -33,7 +33,11 @@ public record LeaseConfig(
                     "",
                     "The namespace of the Lease by which they agree; without it the namespace of the pod, or outside of a pod"
                             + " fleetgate-system."),
-            new Setting("lease-name", "NAME", "fleetgate-operator", "The name of the Lease."),
+            new Setting(
+                    "lease-name",
+                    "NAME",
+                    "",
+                    "The name of the Lease; without it fleetgate-operator, or fleetgate-provisioner for tenants."),
             new Setting(
                     "lease-duration",
                     "DURATION",
@@ -59,13 +63,20 @@ public record LeaseConfig(
         boolean isElected = values.isTrue("leader-elect");
         LeaseConfig config = new LeaseConfig(
                 Optional.of(values.text("lease-namespace")).filter(name -> !name.isEmpty()),
-                values.text("lease-name"),
+                name(values),
                 values.duration("lease-duration"),
                 values.duration("lease-renew-deadline"),
                 values.duration("lease-retry-period"));
         config.checkNames(values);
         config.checkTimes(values);
         return isElected ? Optional.of(config) : Optional.empty();
+    }
+
+    private static String name(SettingValues values) {
+        String usual = values.set("controllers").contains(ControllerName.TENANTS.toString())
+                ? "fleetgate-provisioner"
+                : "fleetgate-operator";
+        return values.text("lease-name").isEmpty() ? usual : values.text("lease-name");
     }
 
     private void checkNames(SettingValues values) {

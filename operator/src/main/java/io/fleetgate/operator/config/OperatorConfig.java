@@ -11,7 +11,7 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.scope.ScopePolicy;
-import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenantPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +39,7 @@ public record OperatorConfig(
         Optional<LeaseConfig> lease,
         Scope scope,
         ScopePolicy configScope,
-        Tenancy tenancy,
+        TenantPolicy tenants,
         Duration applyInterval,
         WriteLimits writes,
         Duration resync,
@@ -73,7 +73,8 @@ public record OperatorConfig(
                     LeaseConfig.SETTINGS,
                     Scope.SETTINGS,
                     ScopeSettings.ALL,
-                    List.of(TenancySettings.TENANCY, TenancySettings.SUBJECT, APPLY_INTERVAL),
+                    TenancySettings.ALL,
+                    List.of(APPLY_INTERVAL),
                     WriteSettings.ALL,
                     List.of(RESYNC, FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
                     TagSettings.ALL,
@@ -89,7 +90,7 @@ public record OperatorConfig(
         Optional<LeaseConfig> lease = LeaseConfig.of(values);
         Scope scope = Scope.of(values);
         ScopePolicy configScope = ScopeSettings.policy(values);
-        Tenancy tenancy = TenancySettings.tenancy(values);
+        TenantPolicy tenants = TenancySettings.policy(values, configScope);
         Duration applyInterval = values.duration(APPLY_INTERVAL.name());
         WriteLimits writes = WriteSettings.limits(values);
         Duration resync = values.duration("resync");
@@ -104,7 +105,7 @@ public record OperatorConfig(
                 lease,
                 scope,
                 configScope,
-                tenancy,
+                tenants,
                 applyInterval,
                 writes,
                 resync,

@@ -17,9 +17,9 @@ public record Scope(Set<ControllerName> controllers, Set<String> namespaces) {
             new Setting(
                     "controllers",
                     "NAME,...",
-                    ControllerName.NAMES,
+                    ControllerName.USUAL,
                     "The controllers that write. Each waits for what is another's to write, such as the protection of"
-                            + " a Release before it is bound: all have to run in some process."),
+                            + " a Release before it is bound: all have to run in some process. Or tenants, alone: the provisioner."),
             new Setting(
                     "namespaces",
                     "NAME,...",
@@ -46,6 +46,11 @@ public record Scope(Set<ControllerName> controllers, Set<String> namespaces) {
         }
         if (values.set("controllers").isEmpty()) {
             values.refuse("controllers", "must name a controller; there are " + ControllerName.NAMES);
+        }
+        if (controllers.contains(ControllerName.TENANTS) && controllers.size() > 1) {
+            values.refuse(
+                    "controllers",
+                    "names tenants beside others; who grants rights must not use them, so run it in a process of its own");
         }
         return controllers;
     }

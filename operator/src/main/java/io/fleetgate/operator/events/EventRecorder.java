@@ -1,5 +1,7 @@
 package io.fleetgate.operator.events;
 
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.ObjectId;
 import io.fleetgate.operator.gateway.Outcome;
 import io.fleetgate.operator.reconcile.StepObserver;
 import io.fleetgate.reconcile.Step;
@@ -63,16 +65,29 @@ public final class EventRecorder implements StepObserver, AutoCloseable {
 
     @Override
     public void performed(Step step, Outcome outcome, Snapshot decidedOn) {
-        for (Occurrence occurrence : Occurrences.of(step, outcome, decidedOn)) {
-            if (told.isNews(occurrence) && !folds.add(occurrence)) {
-                drop(occurrence);
-            }
-        }
+        Occurrences.of(step, outcome, decidedOn).forEach(this::note);
+    }
+
+    /** Tells that a part of a tenant's boundary was put right; several at once make one event. */
+    public void repaired(FleetObject<?> tenant, ObjectId object) {
+        note(new Occurrence(
+                Regarding.of(tenant),
+                Occurrence.Type.WARNING,
+                "DriftRepaired",
+                "Repair",
+                "was not as provisioned, and is put right: ",
+                object.toString()));
     }
 
     @Override
     public void close() {
         thread.interrupt();
+    }
+
+    private void note(Occurrence occurrence) {
+        if (told.isNews(occurrence) && !folds.add(occurrence)) {
+            drop(occurrence);
+        }
     }
 
     private void drop(Occurrence occurrence) {

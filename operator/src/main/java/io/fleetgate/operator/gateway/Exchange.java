@@ -67,14 +67,16 @@ final class Exchange {
         String query =
                 (request.query().isEmpty() ? "?" : "?" + request.query() + "&") + "timeout=" + within.toMillis() + "ms";
         byte[] bytes = request.body().toString().getBytes(StandardCharsets.UTF_8);
-        HttpRequest sent = http.newHttpRequestBuilder()
+        HttpRequest.Builder sent = http.newHttpRequestBuilder()
                 .uri(url + request.path() + query)
                 .timeout(within.toMillis(), TimeUnit.MILLISECONDS)
                 .header("Accept", "application/json")
-                .method(request.method(), request.contentType(), new FencedBody(bytes, fence), bytes.length)
-                .build();
+                .method(request.method(), request.contentType(), new FencedBody(bytes, fence), bytes.length);
+        if (!request.user().isEmpty()) {
+            sent.header("Impersonate-User", request.user());
+        }
         try {
-            return http.consumeBytes(sent, body);
+            return http.consumeBytes(sent.build(), body);
         } catch (KubernetesClientException e) {
             throw NoAnswer.broken(innermost(e));
         }

@@ -102,10 +102,15 @@ public final class WriteGateway {
      * @throws InterruptedException when interrupted; a write that was sent may then have been carried out
      */
     public Outcome perform(ObjectWrite write, ServedKind kind) throws InterruptedException {
+        return performAs("", write, kind);
+    }
+
+    /** The same in the name of a user that this process may impersonate; in its own for the empty one. */
+    public Outcome performAs(String user, ObjectWrite write, ServedKind kind) throws InterruptedException {
         places.take(write.address().isStatus());
         try {
-            Outcome outcome =
-                    sendInTurn(ObjectRequests.of(write, kind), answer -> ObjectRequests.outcome(write, kind, answer));
+            Outcome outcome = sendInTurn(
+                    ObjectRequests.of(write, kind).as(user), answer -> ObjectRequests.outcome(write, kind, answer));
             metrics.count(write, outcome);
             return outcome;
         } finally {

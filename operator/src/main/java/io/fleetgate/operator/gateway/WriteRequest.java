@@ -7,9 +7,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  *
  * @param path below the server's address, encoded
  * @param query encoded; empty where there is none
+ * @param user who is impersonated; empty for nobody
  */
-record WriteRequest(String method, String path, String query, String contentType, ObjectNode body) {
+record WriteRequest(String method, String path, String query, String contentType, ObjectNode body, String user) {
     private static final String FORCE = "&force=true";
+
+    /** One in the name of the process itself. */
+    WriteRequest(String method, String path, String query, String contentType, ObjectNode body) {
+        this(method, path, query, contentType, body, "");
+    }
+
+    WriteRequest as(String other) {
+        return new WriteRequest(method, path, query, contentType, body, other);
+    }
 
     /** Whether it takes fields from others. */
     boolean isForced() {
@@ -18,6 +28,6 @@ record WriteRequest(String method, String path, String query, String contentType
 
     /** The same request, which takes the fields that it names from whoever owns them. */
     WriteRequest forced() {
-        return new WriteRequest(method, path, query + FORCE, contentType, body);
+        return new WriteRequest(method, path, query + FORCE, contentType, body, user);
     }
 }

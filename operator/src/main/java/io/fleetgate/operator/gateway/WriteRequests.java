@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.apply.Marks;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
+import io.fleetgate.object.MergePatch;
 import io.fleetgate.object.ObjectId;
 import io.fleetgate.reconcile.Step;
 import java.net.URLEncoder;

@@ -28,9 +28,13 @@ import java.util.function.Supplier;
 public final class Pass implements AutoCloseable {
     private static final Comparator<Step> REPORTS_LAST = Comparator.comparing(Step.SetStatus.class::isInstance);
 
+    private static final Outcome NOT_HANDED_OVER =
+            new Outcome.Postponed("the namespace is not handed over", Duration.ofSeconds(30));
+
     private final Supplier<Snapshot> store;
     private final RolloutPolicy policy;
     private final Scope scope;
+    private final Optional<Handoffs> handoffs;
     private final WriteGateway gateway;
     private final Optional<TagDeletion> tags;
     private final StepObserver observer;
@@ -47,12 +51,14 @@ public final class Pass implements AutoCloseable {
             Supplier<Snapshot> store,
             RolloutPolicy policy,
             Scope scope,
+            Optional<Handoffs> handoffs,
             WriteGateway gateway,
             Optional<TagDeletion> tags,
             StepObserver observer) {
         this.store = store;
         this.policy = policy;
         this.scope = scope;
+        this.handoffs = handoffs;
         this.gateway = gateway;
         this.tags = tags;
         this.observer = observer;
@@ -64,12 +70,18 @@ public final class Pass implements AutoCloseable {
      * @throws io.fleetgate.store.UndecidableException where the fleet is not completely known
      */
     LookResult over(ObjectId item) throws InterruptedException {
+        handoffs.ifPresent(gate -> gate.forget(item));
         Snapshot fleet = store.get();
         LookResult result = LookResult.NOTHING;
         List<Step> steps = new ArrayList<>();
         for (Step next : new Reconciliation(new SettledFleet(fleet, policy)).next(item)) {
             Step step = due(next);
-            if (scope.contains(Controllers.of(step), step.id().key().namespace())) {
+            if (!scope.contains(Controllers.of(step), step.id().key().namespace())) {
+                continue;
+            }
+            if (handoffs.filter(gate -> gate.holdsBack(item, step)).isPresent()) {
+                result = Handoffs.isRemoval(step) ? result.and(NOT_HANDED_OVER) : result;
+            } else {
                 Duration wait = step instanceof Step.Write write ? restraint.tryWrite(write) : Duration.ZERO;
                 if (wait.isZero()) {
                     steps.add(step);

@@ -24,8 +24,13 @@ public final class ReconcileMetrics {
      * @param isQuiet whether this replica leads, all is known, nothing is left to do, and a watch has told of every write
      */
     public static void addTo(MeterRegistry registry, Reconciler reconciler, FleetStore store, BooleanSupplier isQuiet) {
+        new ReconcileMetrics(registry).addWork(reconciler, isQuiet);
+        addTo(registry, store);
+    }
+
+    /** Adds those of a store alone. */
+    public static void addTo(MeterRegistry registry, FleetStore store) {
         ReconcileMetrics metrics = new ReconcileMetrics(registry);
-        metrics.addWork(reconciler, isQuiet);
         store.status().forEach(status -> metrics.addKind(status.kind(), store));
     }
 

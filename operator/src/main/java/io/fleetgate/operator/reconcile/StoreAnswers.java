@@ -1,7 +1,6 @@
 package io.fleetgate.operator.reconcile;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
@@ -18,14 +17,14 @@ public final class StoreAnswers implements WriteObserver {
 
     @Override
     public void stored(Kind<?> kind, ObjectNode document) {
-        if (SolarKinds.ALL.contains(kind)) {
+        if (store.follows(kind)) {
             store.observe(kind, document);
         }
     }
 
     @Override
     public void gone(FleetObject<?> last) {
-        if (SolarKinds.ALL.contains(last.kind())) {
+        if (store.follows(last.kind())) {
             store.observeGone(last);
         }
     }

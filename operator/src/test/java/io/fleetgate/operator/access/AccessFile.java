@@ -1,10 +1,12 @@
 package io.fleetgate.operator.access;
 
+import io.fleetgate.tenancy.TenantPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The operator's part of the shipped manifests, as text. */
 final class AccessFile {
@@ -15,12 +17,7 @@ final class AccessFile {
 
     private static final String NAMESPACE = "fleetgate-system";
 
-    private static final String SUBJECT = """
-            subjects:
-              - kind: ServiceAccount
-                name: fleetgate-operator
-                namespace: fleetgate-system
-            """;
+    private static final String AT_HOME = "  namespace: " + NAMESPACE + "\n";
 
     private static final String FOR_CONFIGS = """
             ---
@@ -48,6 +45,35 @@ final class AccessFile {
     public static void main(String[] arguments) throws IOException {
         Files.writeString(Path.of(arguments[0]), generate());
         Files.writeString(Path.of(arguments[1]), generateOptional());
+        Files.writeString(Path.of(arguments[2]), generateForTenants());
+    }
+
+    /** What the code says of the provisioner, its delegate, and what else tenants take. */
+    static String generateForTenants() {
+        String provisioner = "fleetgate-provisioner";
+        String delegate = TenantPolicy.DEFAULT.delegate().name();
+        String reader = "fleetgate-tenant-reader";
+        List<AccessRule> atHome = Stream.concat(
+                        OperatorAccess.besideTheLease(provisioner).stream(),
+                        Stream.of(TenantAccess.toImpersonate(delegate)))
+                .toList();
+        String aggregated = """
+                  labels:
+                    rbac.authorization.k8s.io/aggregate-to-admin: "true"
+                    rbac.authorization.k8s.io/aggregate-to-edit: "true"
+                """;
+        return """
+                # Who provisions tenants, and with which rights. Never without policies.yaml, which says what the delegate may grant.
+                # Generated from io.fleetgate.operator.access, not edited by hand. After a change there:
+                #   %s
+                """.formatted(COMMAND)
+                + account(provisioner)
+                + account(delegate) + "automountServiceAccountToken: false\n"
+                + boundRole("ClusterRole", reader, "", TenantAccess.toRead(), provisioner, "fleetgate-webhook")
+                + boundRole("ClusterRole", provisioner, "", TenantAccess.ofProvisioner(), provisioner)
+                + boundRole("Role", provisioner, AT_HOME, atHome, provisioner)
+                + boundRole("ClusterRole", delegate, "", TenantAccess.ofDelegate(), delegate)
+                + role("ClusterRole", "openbaotenant-editor-role", aggregated, TenantAccess.ofEditors());
     }
 
     /** What the code says of what it can do without. */
@@ -76,21 +102,22 @@ final class AccessFile {
                   name: %s
                   namespace: %s
                 """.formatted(COMMAND, NAME, NAMESPACE)
-                + boundRole("ClusterRole", NAME, "", OperatorAccess.everywhere())
-                + boundRole(
-                        "Role",
-                        NAME + "-lease",
-                        "  namespace: " + NAMESPACE + "\n",
-                        OperatorAccess.besideTheLease(NAME))
+                + boundRole("ClusterRole", NAME, "", OperatorAccess.everywhere(), NAME)
+                + boundRole("Role", NAME + "-lease", AT_HOME, OperatorAccess.besideTheLease(NAME), NAME)
                 + FOR_CONFIGS
-                + binding("ClusterRole", NAME + "-configs", "");
+                + binding("ClusterRole", NAME + "-configs", "", NAME);
     }
 
-    private static String boundRole(String kind, String name, String namespace, List<AccessRule> rules) {
-        return role(kind, name, namespace, rules) + binding(kind, name, namespace);
+    private static String account(String name) {
+        return "---\napiVersion: v1\nkind: ServiceAccount\nmetadata:\n  name: " + name + "\n" + AT_HOME;
     }
 
-    private static String binding(String kind, String name, String namespace) {
+    private static String boundRole(
+            String kind, String name, String namespace, List<AccessRule> rules, String... accounts) {
+        return role(kind, name, namespace, rules) + binding(kind, name, namespace, accounts);
+    }
+
+    private static String binding(String kind, String name, String namespace, String... accounts) {
         return """
                 ---
                 apiVersion: rbac.authorization.k8s.io/v1
@@ -101,7 +128,10 @@ final class AccessFile {
                   apiGroup: rbac.authorization.k8s.io
                   kind: %s
                   name: %s
-                """.formatted(kind, name, namespace, kind, name) + SUBJECT;
+                """.formatted(kind, name, namespace, kind, name)
+                + Stream.of(accounts)
+                        .map(account -> "  - kind: ServiceAccount\n    name: " + account + "\n  " + AT_HOME)
+                        .collect(Collectors.joining("", "subjects:\n", ""));
     }
 
     private static String role(String kind, String name, String namespace, List<AccessRule> rules) {

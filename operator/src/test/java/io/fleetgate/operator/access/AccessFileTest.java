@@ -26,6 +26,13 @@ class AccessFileTest {
     }
 
     @Test
+    void whatTenantsTakeIsShippedAsTheCodeAsksForIt() throws IOException {
+        assertThat(Files.readString(FILE.resolveSibling("tenants/roles.yaml")))
+                .as("review what has changed and run `%s`", AccessFile.COMMAND)
+                .isEqualTo(AccessFile.generateForTenants());
+    }
+
+    @Test
     void secretsAreReadByNameAndOnlyWhereTheRoleIsBound() {
         assertThat(AccessFile.generateOptional())
                 .contains("secrets", "verbs: [get]")

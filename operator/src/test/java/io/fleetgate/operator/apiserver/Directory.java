@@ -17,7 +17,7 @@ final class Directory {
     /** Empty for a path that is none of these. */
     static Optional<ObjectNode> at(String path, Set<Resource> unserved) {
         List<Resource> served = Resource.ALL.stream()
-                .filter(resource -> !unserved.contains(resource))
+                .filter(resource -> !unserved.contains(resource) && !Resource.OF_TENANTS.contains(resource))
                 .toList();
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         if (path.matches("/api/v1/namespaces/[^/]+")) {

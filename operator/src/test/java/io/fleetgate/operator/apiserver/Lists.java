@@ -45,12 +45,11 @@ final class Lists {
     }
 
     String list(Request request, Route route) throws Refusal {
-        for (String selector : List.of("fieldSelector", "resourceVersionMatch")) {
-            if (!request.parameter(selector).isEmpty()) {
-                throw Refusal.notImplemented(selector);
-            }
+        if (!request.parameter("resourceVersionMatch").isEmpty()) {
+            throw Refusal.notImplemented("resourceVersionMatch");
         }
-        Rest rest = selected(rest(request, route), request.parameter("labelSelector"));
+        Rest rest = selected(
+                named(rest(request, route), request.parameter("fieldSelector")), request.parameter("labelSelector"));
         String limit = request.parameter("limit");
         // A list as old as may be comes from the cache, which gives no pages.
         int size = limit.isEmpty() || request.parameter("resourceVersion").equals("0")
@@ -66,6 +65,21 @@ final class Lists {
             metadata.put("continue", keep(new Rest(left, rest.version))).put("remainingItemCount", left.size());
         }
         return text(route.resource(), rest.objects.subList(0, end), metadata);
+    }
+
+    private static Rest named(Rest all, String selector) throws Refusal {
+        if (selector.isEmpty()) {
+            return all;
+        }
+        if (!selector.startsWith("metadata.name=")) {
+            throw Refusal.notImplemented("fieldSelector");
+        }
+        return new Rest(
+                all.objects.stream()
+                        .filter(stored -> selector.endsWith(
+                                "=" + stored.document().at("/metadata/name").asText()))
+                        .toList(),
+                all.version);
     }
 
     private static Rest selected(Rest all, String selector) throws Refusal {

@@ -51,13 +51,14 @@ final class Router {
     }
 
     Answer answer(Request request) {
-        Optional<Route> route = route(request);
-        if (route.isPresent()) {
-            return answer(request, route.get());
-        }
+
         Optional<ObjectNode> described = isDiscoverable ? Directory.at(request.path(), unserved) : Optional.empty();
         if (described.isPresent()) {
             return Answer.json(OK, Json.text(described.get()));
+        }
+        Optional<Route> route = route(request);
+        if (route.isPresent()) {
+            return answer(request, route.get());
         }
         return request.path().equals("/version") ? Answer.json(OK, VERSION) : Answer.text(404, "404 page not found\n");
     }

@@ -15,7 +15,7 @@ class ApplierCrashPointsIT {
     void afterACrashBehindAnyCallNoOrphanIsForgottenAndNothingWantedIsDeleted() {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
 
-        ApplierCrashPoints.run(List.of(Fault.KILL_AFTER), new PrintStream(said, true, StandardCharsets.UTF_8));
+        CrashRun.atEveryCall(List.of(Fault.KILL_AFTER), new PrintStream(said, true, StandardCharsets.UTF_8));
 
         assertThat(said.toString(StandardCharsets.UTF_8)).matches("the applier: [1-9][0-9]+ combinations, 0 wrong\n");
     }

@@ -9,17 +9,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.apply.Marks;
+import io.fleetgate.operator.apiserver.EveryCall;
 import io.fleetgate.operator.apiserver.Fault;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.tenancy.Tenancy;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** One pass over twelve objects in which one call goes wrong, and what has to hold afterwards. */
-record CrashRun(InMemoryApiServer server, Stage stage, Plot plot) implements Staged {
+public record CrashRun(InMemoryApiServer server, Stage stage, Plot plot) implements Staged {
     private static final Replica.Setup IMPATIENT =
             new Replica.Setup(ScopePolicy.STRICTEST, new Tenancy.Single(), 1, Duration.ofSeconds(2));
     private static final String PART = map("shared", "ours: here", PARTIAL);
@@ -29,7 +31,7 @@ record CrashRun(InMemoryApiServer server, Stage stage, Plot plot) implements Sta
             String.join("\n---\n", maps(3).replace("one", "two"), map("m3"), map("m4"), map("n0"), SERVICE);
 
     /** What the pass is to do, and which ConfigMaps of the config there are afterwards. */
-    enum Plot {
+    public enum Plot {
         /** Creates two, changes three, leaves two, deletes three, orphans one, releases one. */
         CHANGE("m0", "m1", "m2", "m3", "m4", "n0"),
         /** The same; and before the restart, what it creates is taken back, so that only the inventory can know of it. */
@@ -54,6 +56,11 @@ record CrashRun(InMemoryApiServer server, Stage stage, Plot plot) implements Sta
                 Stage stage = Stage.on(server)) {
             return new CrashRun(server, stage, plot).disturb(fault, nth);
         }
+    }
+
+    /** Returns how many combinations are wrong; says which, and how many there are. */
+    public static int atEveryCall(List<Fault> faults, PrintStream out) {
+        return new EveryCall<>("the applier", List.of(Plot.values()), CrashRun::run).run(faults, out);
     }
 
     private boolean disturb(Fault fault, int nth) {

@@ -1,7 +1,8 @@
 package io.fleetgate.operator.crash;
 
 import io.fleetgate.operator.apiserver.Fault;
-import io.fleetgate.operator.applying.ApplierCrashPoints;
+import io.fleetgate.operator.applying.CrashRun;
+import io.fleetgate.operator.provisioning.TenantCrashRun;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,11 +41,13 @@ final class CrashPoints {
                 .filter(scenario -> parts.isEmpty() || parts.stream().anyMatch(scenario.name()::contains))
                 .toList();
         boolean withApplier = parts.isEmpty() || parts.contains("applier");
-        if (scenarios.isEmpty() && !withApplier) {
+        boolean withTenants = parts.isEmpty() || parts.contains("tenants");
+        if (scenarios.isEmpty() && !withApplier && !withTenants) {
             throw new IllegalArgumentException("no scenario has a name with any of " + parts);
         }
         int wrong = scenarios.isEmpty() ? 0 : new CrashPoints(System.out).run(scenarios);
-        wrong += withApplier ? ApplierCrashPoints.run(List.of(Fault.values()), System.out) : 0;
+        wrong += withApplier ? CrashRun.atEveryCall(List.of(Fault.values()), System.out) : 0;
+        wrong += withTenants ? TenantCrashRun.atEveryCall(List.of(Fault.values()), System.out) : 0;
         if (wrong > 0) {
             throw new IllegalStateException("not always what has to be came of it");
         }

@@ -61,6 +61,7 @@ class SettlerTest {
                 },
                 RolloutPolicy.DEFAULT,
                 new Scope(EnumSet.allOf(ControllerName.class), Set.of()),
+                Optional.empty(),
                 new WriteGateway(
                         client,
                         () -> Duration.ofMinutes(1),

@@ -10,7 +10,7 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.scope.ScopePolicy;
-import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenantPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,7 +43,7 @@ public record WebhookConfig(
         RulesLocation rules,
         RolloutPolicy rollout,
         ScopePolicy scope,
-        Tenancy tenancy,
+        TenantPolicy tenants,
         HaproxyChoice haproxy,
         boolean logsAsJson) {
 
@@ -108,6 +108,9 @@ public record WebhookConfig(
             ScopeSettings.ALL.get(2),
             TenancySettings.TENANCY,
             TenancySettings.SUBJECT,
+            TenancySettings.DELEGATE,
+            TenancySettings.PROTECTED,
+            TenancySettings.POD_SECURITY,
             HaproxyChoice.SETTINGS.get(0),
             HaproxyChoice.SETTINGS.get(1),
             new Setting("log-format", "text|json", "text", "How log lines look; they go to standard error."));
@@ -125,7 +128,7 @@ public record WebhookConfig(
         RulesLocation rules = RulesLocation.of(values, store);
         RolloutPolicy rollout = FleetSettings.rollout(values);
         ScopePolicy scope = ScopeSettings.policy(values);
-        Tenancy tenancy = TenancySettings.tenancy(values);
+        TenantPolicy tenants = TenancySettings.policy(values, scope);
         HaproxyChoice haproxy = HaproxyChoice.of(values);
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         SubjectAltNames serverNames = serverNames(values);
@@ -144,7 +147,7 @@ public record WebhookConfig(
                 rules,
                 rollout,
                 scope,
-                tenancy,
+                tenants,
                 haproxy,
                 logsAsJson));
     }

@@ -4,6 +4,7 @@ import io.fleetgate.object.Kind;
 import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Projection;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.webhook.http.StartException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -35,6 +36,7 @@ public final class DirectoryFeed implements Feed {
         }
         Snapshot snapshot = Snapshot.empty(kinds, projections);
         Set<Kind<?>> read = new LinkedHashSet<>(kinds);
+        read.addAll(TenancyKinds.OF_BOUNDARIES);
         for (FiledObject filed : objects) {
             snapshot = snapshot.with(filed.object());
             read.add(filed.object().kind());

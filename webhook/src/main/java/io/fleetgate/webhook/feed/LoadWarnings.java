@@ -6,6 +6,7 @@ import io.fleetgate.object.FleetObject;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.store.Change;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.TenancyKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -27,7 +28,8 @@ public final class LoadWarnings {
         List<String> warnings = new ArrayList<>();
         for (FiledObject filed : feed.objects()) {
             if (!filed.object().kind().isKnown()) {
-                if (!isSeen.test(filed.object())) {
+                if (!isSeen.test(filed.object())
+                        && !TenancyKinds.ALL.contains(filed.object().kind())) {
                     warnings.add(filed.place() + ": kind " + filed.object().kind()
                             + " is not known, and no config watches it; the object is kept, but not judged");
                 }

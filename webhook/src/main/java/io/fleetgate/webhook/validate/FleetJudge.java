@@ -2,6 +2,7 @@ package io.fleetgate.webhook.validate;
 
 import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.admission.Verdict;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.rollout.SettledFleet;
@@ -30,7 +31,11 @@ public final class FleetJudge implements Judge {
     public Verdict judge(Snapshot stored, Change change, Allowance allowance) {
         SettledFleet base = new SettledFleet(before(stored, change), rollout, allowance);
         SettledFleet overlay = base.with(ChangeSet.of(change));
-        return rules.get().judge(base, overlay, overlay, change);
+        AdmissionRules now = rules.get();
+        Verdict verdict = now.judge(base, overlay, overlay, change);
+        return verdict instanceof Verdict.Allowed && OpenBaoKinds.ALL.contains(change.kind())
+                ? verdict.and(now.previewBoundaries(base.snapshot(), change, allowance))
+                : verdict;
     }
 
     /** The fleet before the change: the store may be a moment behind the review, which knows what its object was. */

@@ -4,6 +4,7 @@ import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.Kind;
 import io.fleetgate.registration.RegistrationDocument;
+import io.fleetgate.tenancy.TenancyKinds;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,10 +26,19 @@ public record Resource(String group, String version, String plural, String kind,
     public static final Resource ROLE_BINDINGS =
             new Resource("rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding", false, false);
 
+    /** What only tenants take; it is served, but not discovered. */
+    public static final List<Resource> OF_TENANTS = TenancyKinds.ALL.stream()
+            .filter(kind ->
+                    !List.of(TenancyKinds.ROLE_BINDING, TenancyKinds.WEBHOOKS).contains(kind))
+            .map(Resource::of)
+            .toList();
+
     /** The kinds of the fleet and of templates, and those of Kubernetes that an operator writes or reads. */
     public static final List<Resource> ALL = Stream.concat(
-                    Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream())
-                            .map(Resource::of),
+                    Stream.concat(
+                            Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream())
+                                    .map(Resource::of),
+                            OF_TENANTS.stream()),
                     Stream.of(
                             EVENTS,
                             LEASES,

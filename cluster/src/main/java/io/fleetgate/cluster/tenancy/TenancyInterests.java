@@ -1,0 +1,54 @@
+package io.fleetgate.cluster.tenancy;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.cluster.informer.Interest;
+import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.boundary.Digests;
+import io.fleetgate.tenancy.boundary.Piece;
+import io.fleetgate.tenancy.provision.AdmissionDependencies;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Of Roles, bindings, quotas and policies only those of our names are kept, and of these only what is decided by. */
+public final class TenancyInterests {
+
+    /** The handoff markers, and no other RoleBinding. */
+    public static final Interest MARKERS =
+            new Interest(TenancyKinds.ROLE_BINDING, Set.of(Tenancy.Multi.MARKER), Optional.of(Digests::ofBoundary));
+
+    private TenancyInterests() {}
+
+    /** For previews, which show clusters and restores as a whole. */
+    public static List<Interest> ofPreviews() {
+        return all(Optional.empty());
+    }
+
+    /** For the provisioner. */
+    public static List<Interest> ofProvisioner() {
+        return all(Optional.of(Digests::ofOccupant));
+    }
+
+    private static List<Interest> all(Optional<UnaryOperator<ObjectNode>> occupants) {
+        return Stream.concat(
+                        Stream.of(
+                                new Interest(OpenBaoKinds.TENANT, Set.of(), Optional.empty()),
+                                new Interest(OpenBaoKinds.CLUSTER, Set.of(), occupants),
+                                new Interest(OpenBaoKinds.RESTORE, Set.of(), occupants),
+                                new Interest(TenancyKinds.POLICY, AdmissionDependencies.NAMES, Optional.empty()),
+                                new Interest(
+                                        TenancyKinds.POLICY_BINDING, AdmissionDependencies.NAMES, Optional.empty()),
+                                new Interest(
+                                        TenancyKinds.WEBHOOKS,
+                                        Set.of(AdmissionDependencies.REGISTRATION),
+                                        Optional.empty())),
+                        TenancyKinds.OF_BOUNDARIES.stream()
+                                .map(kind -> new Interest(
+                                        kind, Set.copyOf(Piece.namesOf(kind)), Optional.of(Digests::ofBoundary))))
+                .toList();
+    }
+}

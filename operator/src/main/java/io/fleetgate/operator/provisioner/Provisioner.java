@@ -1,0 +1,190 @@
+package io.fleetgate.operator.provisioner;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.cluster.informer.FleetStore;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.tenancy.TenancyInterests;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.operator.config.ControllerName;
+import io.fleetgate.operator.config.Scope;
+import io.fleetgate.operator.events.EventRecorder;
+import io.fleetgate.operator.gateway.Fence;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.gateway.WriteLimits;
+import io.fleetgate.operator.leader.ControllerGroup;
+import io.fleetgate.operator.leader.LeadershipListener;
+import io.fleetgate.operator.queue.Retries;
+import io.fleetgate.operator.queue.WorkQueue;
+import io.fleetgate.operator.reconcile.ReconcileMetrics;
+import io.fleetgate.operator.reconcile.Resync;
+import io.fleetgate.operator.reconcile.StoreAnswers;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.store.UndecidableException;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.TenantPolicy;
+import io.fleetgate.tenancy.claim.Claims;
+import io.fleetgate.tenancy.provision.AdmissionDependencies;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the boundaries of all tenants for as long as this replica leads. The key of its queue is the namespace that is claimed. */
+public final class Provisioner implements ControllerGroup, LeadershipListener {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Provisioner.class);
+
+    private final WorkQueue<String> queue = new WorkQueue<>();
+    private final Retries<String> retries = new Retries<>();
+    private final Resync resync = new Resync();
+    private final Settings settings;
+    private final FleetStore store;
+    private final WriteGateway gateway;
+    private final NamespacePasses passes;
+
+    /**
+     * How it works.
+     *
+     * @param scope the claimed namespaces that this process is for
+     */
+    public record Settings(TenantPolicy policy, Scope scope, ReadTimes reads, WriteLimits writes, Duration resync) {}
+
+    /** Begins to read, and has the events sent. Owns the client. */
+    public Provisioner(
+            KubernetesClient client, Settings settings, Fence fence, EventRecorder events, MeterRegistry registry) {
+        this.settings = settings;
+        VanishedClaims vanished = new VanishedClaims(settings.policy());
+        this.store = FleetStore.start(
+                client,
+                Snapshot.empty(TenancyKinds.ALL, List.of(Claims.BY_NAMESPACE)),
+                TenancyInterests.ofProvisioner(),
+                settings.reads(),
+                change -> {
+                    vanished.changed(change);
+                    enqueue(Concerns.of(change));
+                });
+        this.gateway = new WriteGateway(client, fence, new StoreAnswers(store), settings.writes(), registry);
+        this.passes = new NamespacePasses(
+                store::snapshot,
+                vanished,
+                settings.policy(),
+                new BoundaryWriter(
+                        gateway, store, new ApiServer(client), settings.policy().delegateUser()),
+                new ClaimWriter(gateway, store::snapshot, events));
+        events.start(gateway::perform);
+        measure(registry);
+        resync.start(this::enqueueAll, settings.resync());
+        for (int worker = 0; worker < settings.writes().atOnce(); worker++) {
+            Thread.ofVirtual().name("provisioner-" + worker).start(this::workUntilClosed);
+        }
+    }
+
+    @Override
+    public LeadershipListener leadershipListener() {
+        return this;
+    }
+
+    @Override
+    public void onStarted() {
+        queue.open();
+        enqueueAll();
+    }
+
+    @Override
+    public void onStopped() {
+        queue.shut();
+        try {
+            if (!queue.awaitIdle(WriteGateway.LAST_ANSWER)) {
+                LOG.warn("a namespace in hand was not finished in time");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        retries.clear();
+    }
+
+    @Override
+    public void awaitRead() throws InterruptedException {
+        store.awaitComplete();
+    }
+
+    @Override
+    public List<String> missing() {
+        return store.missing();
+    }
+
+    @Override
+    public List<String> notices() {
+        try {
+            return new AdmissionDependencies(store.snapshot(), settings.policy()).missing();
+        } catch (UndecidableException e) {
+            return List.of("it is not known whether the admission policies are in force");
+        }
+    }
+
+    @Override
+    public void close() {
+        resync.close();
+        queue.close();
+        onStopped();
+        store.close();
+    }
+
+    private void measure(MeterRegistry registry) {
+        ReconcileMetrics.addTo(registry, store);
+        Gauge.builder("fleetgate.operator.tenants.failing", retries::failing)
+                .description("Namespaces whose last pass is tried again.")
+                .register(registry);
+        Gauge.builder("fleetgate.operator.tenants.guarded", () -> notices().isEmpty() ? 1 : 0)
+                .description("1 while all admission policies for tenants are in force.")
+                .register(registry);
+        Gauge.builder("fleetgate.operator.tenants.settled", passes::settled)
+                .description("Namespaces in which the last pass left nothing to do.")
+                .register(registry);
+    }
+
+    private void enqueueAll() {
+        enqueue(Concerns.all(store.snapshot()));
+    }
+
+    private void enqueue(Stream<String> namespaces) {
+        queue.addAll(namespaces
+                .filter(namespace -> settings.scope().contains(ControllerName.TENANTS, namespace))
+                .toList());
+    }
+
+    private void workUntilClosed() {
+        try {
+            for (Optional<String> next = queue.take(); next.isPresent(); next = queue.take()) {
+                String namespace = next.get();
+                pass(namespace)
+                        .ifPresentOrElse(
+                                atLeast -> queue.addAfter(namespace, atLeast.plus(retries.failed(namespace))),
+                                () -> retries.succeeded(namespace));
+                queue.done(namespace);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** How long to wait at least before another try; empty where none is needed. */
+    private Optional<Duration> pass(String namespace) throws InterruptedException {
+        try {
+            return passes.over(namespace).map(Setback::pause);
+        } catch (UndecidableException e) {
+            return Optional.of(Duration.ZERO);
+        } catch (RuntimeException e) {
+            // A mistake in a decision about one namespace must not keep the others from being provisioned.
+            LOG.atError()
+                    .addKeyValue("namespace", namespace)
+                    .setCause(e)
+                    .log("this namespace cannot be provisioned; others are");
+            return Optional.of(Duration.ZERO);
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.fleetgate.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.operator.apiserver.Call;
+import io.fleetgate.operator.apiserver.InMemoryApiServer;
+import io.fleetgate.operator.provisioning.Site;
+import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenantPolicy;
+import io.fleetgate.tenancy.boundary.Piece;
+import java.io.IOException;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The target controller and the handoff marker. */
+class HandoffIT {
+
+    private static final Tenancy MULTI = new Tenancy.Multi(Site.TRUSTED, TenantPolicy.DEFAULT.subject());
+    private static final String TARGETS = "apis/solar.opendefense.cloud/v1alpha1/namespaces/$NS/targets";
+
+    @AutoClose
+    private final InMemoryApiServer server;
+
+    @AutoClose
+    private final Site site;
+
+    HandoffIT() throws IOException {
+        server = InMemoryApiServer.start();
+        site = Site.of(server.clientConfig("person")).created();
+        createTarget("edge");
+    }
+
+    @Test
+    void h1ATargetGetsNeitherFinalizerNorStatusUntilItsNamespaceIsHandedOver() {
+        try (RunningControllers controllers = waiting()) {
+            assertThat(writes()).isEmpty();
+            assertThat(controllers.notices()).containsExactly("targets wait for a tenant in namespace " + site.name());
+
+            mark(Piece.CORE_ROLE.objectName());
+
+            controllers.awaitQuiet(this::isReconciled);
+            assertThat(controllers.notices()).isEmpty();
+        }
+    }
+
+    @Test
+    void h2WithASingleTenantNothingIsWaitedFor() {
+        try (RunningControllers controllers = new RunningControllers(server)) {
+            controllers.awaitQuiet();
+
+            assertThat(isReconciled()).isTrue();
+        }
+    }
+
+    @Test
+    void aBindingOfTheMarkersNameWithAnotherRoleHandsNothingOver() {
+        mark("mine");
+
+        try (var _ = waiting()) {
+            assertThat(writes()).isEmpty();
+        }
+    }
+
+    @Test
+    void h4WhenTheMarkerGoesTargetsWaitWithoutAskingAgainAndAgain() {
+        mark(Piece.CORE_ROLE.objectName());
+        try (RunningControllers controllers = new RunningControllers(server, MULTI)) {
+            controllers.awaitQuiet(this::isReconciled);
+            site.delete(Piece.MARKER);
+            RunningControllers.await("the marker is missed", () -> {
+                createTarget("probe-" + UUID.randomUUID());
+                controllers.awaitQuiet();
+                return !controllers.notices().isEmpty();
+            });
+            server.calls().clear();
+
+            createTarget("late");
+            controllers.awaitQuiet();
+
+            assertThat(server.calls().all()).allMatch(call -> call.client().equals("person"));
+        }
+    }
+
+    @Test
+    void aNamespaceThatIsBeingDeletedIsNotHeldByItsTargets() {
+        site.person().patch(TARGETS + "/edge", "{metadata: {finalizers: [solar.opendefense.cloud/target-finalizer]}}");
+        site.person().patch(Site.NAMESPACE, "{metadata: {finalizers: [example.test/content]}}");
+        site.person().delete(Site.NAMESPACE);
+        site.person().delete(TARGETS + "/edge");
+
+        try (RunningControllers controllers = new RunningControllers(server, MULTI)) {
+            controllers.awaitQuiet(() -> !site.person().finds(TARGETS + "/edge"));
+        }
+    }
+
+    private RunningControllers waiting() {
+        RunningControllers controllers = new RunningControllers(server, MULTI);
+        controllers.awaitQuiet(
+                () -> controllers.missing().isEmpty() && !controllers.notices().isEmpty());
+        return controllers;
+    }
+
+    private void createTarget(String name) {
+        site.person()
+                .create(
+                        TARGETS,
+                        "{apiVersion: solar.opendefense.cloud/v1alpha1, kind: Target, metadata: {name: " + name
+                                + "}, spec: {}}");
+    }
+
+    private void mark(String role) {
+        site.create(Piece.MARKER, Site.OURS, Site.binding("Role", role, Site.CONTROLLER));
+    }
+
+    private boolean isReconciled() {
+        JsonNode target = site.person().get(TARGETS + "/edge");
+        return target.has("status") && target.path("metadata").has("finalizers");
+    }
+
+    private Stream<Call> writes() {
+        return server.calls().writes().stream().filter(call -> !call.client().equals("person"));
+    }
+}

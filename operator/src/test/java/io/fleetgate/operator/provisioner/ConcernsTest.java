@@ -1,0 +1,45 @@
+package io.fleetgate.operator.provisioner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.cluster.informer.StoreChange;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.store.Change;
+import io.fleetgate.store.ChangeSet;
+import io.fleetgate.store.Snapshot;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ConcernsTest {
+
+    private static final String TENANT =
+            "{metadata: {namespace: shop, name: t}, spec: {targetNamespace: %s}, status: {lastError: %s}}";
+
+    @Test
+    void b2AChangeOfTheStatusAloneConcernsNobody() throws IOException {
+        assertThat(concerned(TENANT.formatted("victim", "one"), TENANT.formatted("victim", "two")))
+                .isEmpty();
+    }
+
+    @Test
+    void aChangeOfTheTargetConcernsBothNamespaces() throws IOException {
+        assertThat(concerned(TENANT.formatted("victim", "one"), TENANT.formatted("shop", "one")))
+                .containsExactly("victim", "shop");
+    }
+
+    private static Stream<String> concerned(String before, String after) throws IOException {
+        Snapshot any = Snapshot.empty(List.of(), List.of());
+        return Concerns.of(new StoreChange.Objects(
+                any, any, ChangeSet.of(new Change.Update(tenant(before), tenant(after))), Set.of()));
+    }
+
+    private static FleetObject<?> tenant(String yaml) throws IOException {
+        return FleetObject.read(OpenBaoKinds.TENANT, (ObjectNode) new YAMLMapper().readTree(yaml));
+    }
+}

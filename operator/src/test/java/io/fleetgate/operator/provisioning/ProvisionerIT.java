@@ -1,0 +1,218 @@
+package io.fleetgate.operator.provisioning;
+
+import static io.fleetgate.tenancy.boundary.Piece.CORE_ROLE;
+import static io.fleetgate.tenancy.boundary.Piece.LIMITS;
+import static io.fleetgate.tenancy.boundary.Piece.MARKER;
+import static io.fleetgate.tenancy.boundary.Piece.QUOTA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.operator.apiserver.Fault;
+import io.fleetgate.tenancy.TenantPolicy;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rules of the provisioner against an API server in memory, and what takes one that fails on demand. */
+class ProvisionerIT implements ProvisioningRules, CleanupRules {
+
+    @AutoClose
+    private final ScriptedSite scripted;
+
+    ProvisionerIT() throws IOException {
+        scripted = new ScriptedSite(Duration.ofSeconds(20));
+        scripted.lead(TenantPolicy.DEFAULT);
+        scripted.await("guarded");
+    }
+
+    @Override
+    public Site site() {
+        return scripted.site();
+    }
+
+    @Test
+    void theFinalizerComesFirstAndTheMarkerLastAndTheyGoTheOtherWayRound() {
+        scripted.kill();
+        site().createCluster("tls: {mode: External}");
+        scripted.lead(TenantPolicy.DEFAULT);
+        TestedTenant tenant = site().own().provision(Site.CEILINGS);
+        scripted.kill();
+        tenant.delete();
+        site().person().delete(Site.CLUSTERS + "/c");
+
+        scripted.lead(TenantPolicy.DEFAULT);
+        tenant.awaitGone();
+
+        assertThat(scripted.writes())
+                .containsExactly(
+                        "PATCH own",
+                        "PATCH namespace",
+                        "PATCH quota",
+                        "PATCH limits",
+                        "PATCH role",
+                        "PATCH secrets-writer",
+                        "PATCH secrets-writer-rolebinding",
+                        "PATCH secrets-reader",
+                        "PATCH secrets-reader-rolebinding",
+                        "PATCH rolebinding",
+                        "PATCH status",
+                        "DELETE rolebinding",
+                        "DELETE secrets-reader-rolebinding",
+                        "DELETE secrets-reader",
+                        "DELETE secrets-writer-rolebinding",
+                        "DELETE secrets-writer",
+                        "DELETE role",
+                        "DELETE limits",
+                        "DELETE quota",
+                        "PATCH own");
+    }
+
+    @Test
+    void b10ARestartOverWhatIsRightWritesNothing() {
+        site().own().provision(Site.CEILINGS);
+        scripted.server().calls().clear();
+
+        scripted.lead(TenantPolicy.DEFAULT);
+        scripted.await("settled");
+
+        assertThat(scripted.writes()).isEmpty();
+    }
+
+    @Test
+    void b14WhereTheLabelsAreDeniedNothingIsGranted() {
+        fail("PATCH", "namespaces/" + site().name(), Fault.DENIED_BY_WEBHOOK);
+
+        TestedTenant tenant = site().own().create(Site.CEILINGS);
+
+        assertThat(tenant.await("WriteFailed")).startsWith("Namespace " + site().name());
+        assertThat(site().pieces()).containsExactly(QUOTA, LIMITS);
+        scripted.server().faults().clear();
+        tenant.await("Provisioned");
+    }
+
+    @Test
+    void rightsAreTakenBackThoughAnEarlierWriteFails() {
+        site().createCluster("");
+        TestedTenant tenant = site().own().provision("");
+        fail("PATCH", "namespaces/" + site().name(), Fault.FORBIDDEN);
+        site().person().patch(Site.NAMESPACE, "{metadata: {labels: null}}");
+        tenant.await("WriteFailed");
+
+        site().person().delete(Site.CLUSTERS + "/c");
+
+        site().awaitPieces(CORE_ROLE, MARKER);
+    }
+
+    @Test
+    void e3NothingIsDeletedWhileClustersCannotBeListed() {
+        TestedTenant tenant = site().own().provision("");
+        fail("GET", site().name() + "/openbaoclusters", Fault.INTERNAL_ERROR);
+
+        assertThat(tenant.delete().await("WriteFailed")).contains("openbaoclusters cannot be listed");
+
+        assertThat(site().pieces()).containsExactly(CORE_ROLE, MARKER);
+    }
+
+    @Test
+    void aClusterOfWhichNoWatchHasToldYetBlocksTheCleanup() {
+        TestedTenant tenant = site().own().provision("");
+        blind("openbaoclusters");
+        site().createCluster("");
+
+        tenant.delete();
+
+        scripted.await("failing");
+        assertThat(site().pieces()).containsExactly(CORE_ROLE, MARKER);
+    }
+
+    @Test
+    void aForeignObjectOfWhichNoWatchHasToldYetIsNotOverwritten() {
+        TestedTenant tenant = site().own().provision("");
+        blind("resourcequotas");
+        JsonNode foreign = site().create(QUOTA, "", "spec: {hard: {pods: '3'}}");
+
+        tenant.patch("{spec: {quota: {hard: {pods: 99}}}}");
+
+        scripted.await("failing");
+        assertThat(site().get(QUOTA)).isEqualTo(foreign);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"INTERNAL_ERROR", "FORBIDDEN"})
+    void e8ADeletionThatFailsKeepsTheFinalizerAndIsTriedAgain(Fault fault) {
+        TestedTenant tenant = site().own().provision(Site.CEILINGS);
+        fail("DELETE", LIMITS.objectName(), fault);
+
+        assertThat(tenant.delete().await("WriteFailed")).startsWith("LimitRange");
+        assertThat(site().pieces()).containsExactly(QUOTA, LIMITS);
+
+        scripted.server().faults().clear();
+        tenant.awaitGone();
+        assertThat(site().pieces()).isEmpty();
+    }
+
+    @Test
+    void aTenantThatVanishesInSpiteOfItsFinalizerIsCleanedUp() {
+        site().own().provision(Site.CEILINGS);
+
+        scripted.server().uninstall(OpenBaoKinds.TENANT);
+        scripted.server().install(OpenBaoKinds.TENANT);
+
+        site().awaitPieces();
+    }
+
+    @Test
+    void whenAnotherNamespaceIsTrustedTheOldClaimsLoseTheirSayAndTheirBoundariesStay() {
+        TestedTenant tenant = site().trusted().provision(Site.CEILINGS);
+        TenantPolicy usual = TenantPolicy.DEFAULT;
+
+        scripted.lead(new TenantPolicy(
+                usual.tenancy(),
+                Set.of("platform"),
+                usual.protectedNamespaces(),
+                usual.podSecurity(),
+                usual.subject(),
+                usual.delegate()));
+
+        assertThat(tenant.await("SecurityViolation")).endsWith("create it in platform");
+        tenant.delete().awaitGone();
+        assertThat(site().pieces()).containsExactly(QUOTA, LIMITS, CORE_ROLE, MARKER);
+    }
+
+    @Test
+    void afterACrashBehindAnyCallTheBoundaryIsCompletedOrRemoved() {
+        ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+        TenantCrashRun.atEveryCall(List.of(Fault.KILL_AFTER), new PrintStream(said, true, StandardCharsets.UTF_8));
+
+        assertThat(said.toString(StandardCharsets.UTF_8)).matches("tenants: [1-9][0-9]+ combinations, 0 wrong\n");
+    }
+
+    private void fail(String method, String endOfPath, Fault fault) {
+        scripted.server()
+                .faults()
+                .onEvery(
+                        call -> ScriptedSite.isOurs(call)
+                                && call.request().method().equals(method)
+                                && call.request().path().endsWith(endOfPath),
+                        fault);
+    }
+
+    /** A provisioner that has listed a resource, and hears of no change to it. */
+    private void blind(String resource) {
+        scripted.server()
+                .faults()
+                .onEvery(call -> call.isWatch() && call.request().path().endsWith(resource), Fault.TIME_OUT_BEFORE);
+        scripted.lead(TenantPolicy.DEFAULT);
+        scripted.await("settled");
+    }
+}

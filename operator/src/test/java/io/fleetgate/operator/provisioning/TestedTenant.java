@@ -1,0 +1,102 @@
+package io.fleetgate.operator.provisioning;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.operator.RunningControllers;
+import io.fleetgate.operator.applying.Person;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** A tenant that targets the namespace of a {@link Site}. */
+public record TestedTenant(Person person, String namespace, String name) {
+
+    /** Where there is admission, it lets pass what has this annotation, as if that had been stored before it was installed. */
+    public static final String UNJUDGED = "unjudged";
+
+    public TestedTenant create(String spec) {
+        return create("", spec);
+    }
+
+    /** Creates it past admission. */
+    public TestedTenant smuggle(String spec) {
+        return create("annotations: {" + UNJUDGED + ": 'true'}", spec);
+    }
+
+    /** Creates it, and waits until it is provisioned. */
+    public TestedTenant provision(String spec) {
+        create(spec).await("Provisioned");
+        return this;
+    }
+
+    public JsonNode get() {
+        return person.get(path());
+    }
+
+    public TestedTenant patch(String patch) {
+        person.patch(path(), patch);
+        return this;
+    }
+
+    public TestedTenant delete() {
+        person.delete(path());
+        return this;
+    }
+
+    public List<String> finalizers() {
+        return get().at("/metadata/finalizers")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** Whether the condition has a reason for the present generation. */
+    public boolean is(String reason) {
+        JsonNode tenant = get();
+        JsonNode condition = tenant.at("/status/conditions/0");
+        return condition.path("reason").asText().equals(reason)
+                && condition.path("observedGeneration").asLong()
+                        == tenant.at("/metadata/generation").asLong();
+    }
+
+    /** Waits until it has; returns the message. */
+    public String await(String reason) {
+        try {
+            RunningControllers.await(reason, () -> is(reason));
+        } catch (AssertionError e) {
+            throw new AssertionError("not " + reason + ": " + get().path("status"), e);
+        }
+        return get().at("/status/conditions/0/message").asText();
+    }
+
+    public void awaitGone() {
+        RunningControllers.await("the tenant is gone", () -> get().isMissingNode());
+    }
+
+    /** Waits for an event about it; returns all there are, as {@code reason: note}. */
+    public List<String> awaitEvents() {
+        Supplier<List<String>> events = () -> person.get("apis/events.k8s.io/v1/namespaces/" + namespace + "/events")
+                .path("items")
+                .valueStream()
+                .filter(event -> event.at("/regarding/name").asText().equals(name))
+                .map(event -> event.path("reason").asText() + ": "
+                        + event.path("note").asText())
+                .toList();
+        RunningControllers.await("there is an event", () -> !events.get().isEmpty());
+        return events.get();
+    }
+
+    public String path() {
+        return collection() + "/" + name;
+    }
+
+    private TestedTenant create(String metadata, String spec) {
+        person.create(
+                collection(),
+                "{apiVersion: openbao.org/v1alpha1, kind: OpenBaoTenant, metadata: {name: %s, %s}, spec: {targetNamespace: $NS, %s}}"
+                        .formatted(name, metadata, spec));
+        return this;
+    }
+
+    private String collection() {
+        return "apis/openbao.org/v1alpha1/namespaces/" + namespace + "/openbaotenants";
+    }
+}
