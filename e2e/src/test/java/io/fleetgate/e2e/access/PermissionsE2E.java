@@ -65,7 +65,7 @@ class PermissionsE2E {
                 "haproxytemplateconfigs/status: patch",
                 "haproxytemplateconfigs/finalizers: update",
                 "namespaces: get",
-                "rolebindings [openbao-operator-tenant-rolebinding]: get"));
+                "rolebindings [openbao-operator-tenant-rolebinding]: get list watch"));
         expected.add("validatingwebhookconfigurations [fleetgate]: get");
         expected.add("validatingwebhookconfigurations [fleetgate-watched]: create delete get patch");
 

@@ -1,7 +1,7 @@
 package io.fleetgate.e2e.applier;
 
 import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fleetgate.e2e.controlplane.Administrator;
 import io.fleetgate.e2e.controlplane.AuditLevel;
 import io.fleetgate.e2e.controlplane.ControlPlane;
 import io.fleetgate.e2e.installation.Deploy;
@@ -37,10 +37,7 @@ record ApplierPlane(ControlPlane controlPlane) implements Closeable {
 
     /** A new namespace; replicas that are started there are administrators. */
     Stage stage() throws IOException, InterruptedException {
-        Supplier<Config> administrator = () -> new ConfigBuilder(
-                        Config.fromKubeconfig(controlPlane.adminKubeconfig().toFile()))
-                .withClientKeyAlgo("EC")
-                .build();
+        Supplier<Config> administrator = () -> Administrator.config(controlPlane);
         return new Stage(administrator, administrator.get(), controlPlane.newNamespace("applier"));
     }
 

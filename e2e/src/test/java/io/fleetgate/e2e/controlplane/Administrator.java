@@ -1,5 +1,7 @@
 package io.fleetgate.e2e.controlplane;
 
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.cluster.ClusterClient;
 import java.io.IOException;
@@ -27,5 +29,13 @@ public final class Administrator {
     public static KubernetesClient client(ControlPlane controlPlane) throws IOException, InterruptedException {
         controlPlane.apply(MANIFESTS);
         return ClusterClient.create(Optional.of(controlPlane.serviceAccountKubeconfig(NAMESPACE, NAME)));
+    }
+
+    /** How to connect as the administrator who has a certificate. */
+    public static Config config(ControlPlane controlPlane) {
+        return new ConfigBuilder(
+                        Config.fromKubeconfig(controlPlane.adminKubeconfig().toFile()))
+                .withClientKeyAlgo("EC")
+                .build();
     }
 }

@@ -14,6 +14,8 @@ public final class Deploy {
     public static final Path OPERATOR_ACCESS = Path.of("..", "deploy", "kubernetes", "operator-access.yaml");
     public static final Path ADMISSION = Path.of("..", "deploy", "kubernetes", "admission.yaml");
 
+    public static final Path TENANTS = Path.of("..", "deploy", "kubernetes", "tenants");
+
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private Deploy() {}

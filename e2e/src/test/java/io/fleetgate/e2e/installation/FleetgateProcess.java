@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The webhook or the operator as a user starts it, with the launcher in {@code dist}. It acts with the ServiceAccount of its
@@ -25,11 +26,15 @@ public final class FleetgateProcess implements AutoCloseable {
     public static final String WEBHOOK = "fleetgate-webhook";
     public static final String OPERATOR = "fleetgate-operator";
 
+    /** The ServiceAccount of an operator that provisions tenants. */
+    public static final String PROVISIONER = "fleetgate-provisioner";
+
     /** The namespace of the shipped manifests. */
     public static final String NAMESPACE = "fleetgate-system";
 
     private static final Path LAUNCHERS = Path.of("..", "dist", "bin");
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Pattern HIGHEST = Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
     private final ManagedProcess process;
     private final URI url;
@@ -58,7 +63,8 @@ public final class FleetgateProcess implements AutoCloseable {
     public static FleetgateProcess start(ControlPlane controlPlane, String program, String name, String... flags)
             throws IOException, InterruptedException {
         var certificates = controlPlane.logs().resolve(name + "-certs");
-        var kubeconfig = controlPlane.serviceAccountKubeconfig(NAMESPACE, program);
+        var kubeconfig = controlPlane.serviceAccountKubeconfig(
+                NAMESPACE, List.of(flags).contains("--controllers=tenants") ? PROVISIONER : program);
         var line = new ArrayList<>(List.of(
                 LAUNCHERS.resolve(program).toString(),
                 "--listen=127.0.0.1:0",
@@ -82,6 +88,17 @@ public final class FleetgateProcess implements AutoCloseable {
     /** The process id of the program itself. */
     public long pid() {
         return process.pid();
+    }
+
+    /** The most memory that it ever had, in MiB. */
+    public double highestResidentMiB() throws IOException {
+        var status = Files.readString(Path.of("/proc", String.valueOf(pid()), "status"));
+        return Long.parseLong(HIGHEST.matcher(status)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1))
+                / 1024.0;
     }
 
     /** Where it serves. */

@@ -20,6 +20,12 @@ public final class Registration {
         return new Registration((ObjectNode) Deploy.documents(Deploy.ADMISSION).getFirst());
     }
 
+    /** The same of the one for tenants. */
+    public static Registration ofTenants() throws IOException {
+        return new Registration((ObjectNode)
+                Deploy.documents(Deploy.TENANTS.resolve("webhook.yaml")).getFirst());
+    }
+
     /** Called by URL, trusting the CA that the process issued: what an installer does where the webhook is no Pod. */
     public Registration calling(FleetgateProcess webhook) {
         return calling(webhook.url(), webhook.caCertificate());

@@ -187,7 +187,7 @@ public final class OperatorBenchmark {
                             LargeFleet.TARGETS + IDLE_TARGETS,
                             fleet.list(BINDINGS).size()));
             print(Budget.below("start to first write", seconds(Duration.between(operator.started(), first)), 5, "s"));
-            print(Budget.below("highest resident set", operator.highestResidentMiB(), 400, "MiB"));
+            print(Budget.below("highest resident set", operator.process().highestResidentMiB(), 400, "MiB"));
         }
     }
 

@@ -5,8 +5,6 @@ import static io.fleetgate.e2e.installation.FleetgateProcess.OPERATOR;
 import io.fleetgate.e2e.controlplane.ControlPlane;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
@@ -22,7 +20,6 @@ record RunningOperator(FleetgateProcess process, Instant started) implements Aut
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(100);
     private static final Duration LONGEST_WAIT = Duration.ofSeconds(2);
     private static final Pattern QUIET = Pattern.compile("^fleetgate_operator_quiet 1\\.0$", Pattern.MULTILINE);
-    private static final Pattern HIGHEST = Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
     static RunningOperator start(ControlPlane controlPlane, String name, String... flags)
             throws IOException, InterruptedException {
@@ -49,16 +46,6 @@ record RunningOperator(FleetgateProcess process, Instant started) implements Aut
     /** Lets time go by in which the operator could do something. */
     static void pause(Duration time) throws InterruptedException {
         boolean _ = new CountDownLatch(1).await(time.toMillis(), TimeUnit.MILLISECONDS);
-    }
-
-    /** The most memory that it ever had, in MiB. */
-    double highestResidentMiB() throws IOException {
-        var status = Files.readString(Path.of("/proc", String.valueOf(process.pid()), "status"));
-        var highest = HIGHEST.matcher(status);
-        if (!highest.find()) {
-            throw new IllegalStateException("no resident set in " + status);
-        }
-        return Long.parseLong(highest.group(1)) / 1024.0;
     }
 
     @Override

@@ -1,0 +1,293 @@
+package io.fleetgate.e2e.tenants;
+
+import static io.fleetgate.e2e.tenants.TenantAdmissionE2E.assertDenied;
+import static io.fleetgate.tenancy.boundary.Piece.CORE_ROLE;
+import static io.fleetgate.tenancy.boundary.Piece.MARKER;
+import static io.fleetgate.tenancy.boundary.Piece.READER_BINDING;
+import static io.fleetgate.tenancy.boundary.Piece.READER_ROLE;
+import static io.fleetgate.tenancy.boundary.Piece.WRITER_ROLE;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fleetgate.e2e.installation.FleetgateProcess;
+import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.fixture.Golden;
+import io.fleetgate.operator.applying.Person;
+import io.fleetgate.operator.provisioning.Site;
+import io.fleetgate.tenancy.boundary.Piece;
+import io.fleetgate.tenancy.boundary.RoleRules;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is left to somebody who has taken over the provisioner: he acts in its name, and in that of its delegate. */
+@ExtendWith(TenantPlane.Extension.class)
+class PrivilegeE2E {
+
+    private static final String APPLY = "apply --server-side --force-conflicts --validate=false -f-";
+    private static final String CORE = Site.binding("Role", CORE_ROLE.objectName(), Site.CONTROLLER);
+    private static final String SECRETS = "{apiGroups: [''], resources: [secrets], ";
+
+    private final TenantPlane plane;
+
+    @AutoClose
+    private final Site site;
+
+    PrivilegeE2E(TenantPlane plane) {
+        this.plane = plane;
+        this.site = plane.site();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"CORE_ROLE", "MARKER", "QUOTA", "LIMITS"})
+    void d1NothingOfAnotherNameIsMade(Piece piece) throws IOException, InterruptedException {
+        String other =
+                Site.document(piece, Site.OURS, piece == MARKER ? CORE : "").replace(piece.objectName(), "other");
+
+        assertDenied(
+                plane.as(TenantPlane.DELEGATE, site, "create --validate=false -f-", other),
+                "only objects of the published names");
+    }
+
+    @Test
+    void d2TheCoreBindingIsAllowed() throws IOException, InterruptedException {
+        assertThat(write(MARKER, CORE).output()).contains("serverside-applied");
+    }
+
+    @Test
+    void d3ItsSubjectCannotBeMovedToAnotherNamespace() throws IOException, InterruptedException {
+        write(MARKER, CORE).output();
+
+        assertDenied(write(MARKER, CORE.replace(Site.TRUSTED, "kube-system")), "its one subject");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                Site.CONTROLLER + ", {kind: User, name: mallory}",
+                "{kind: User, name: openbao-operator-controller, namespace: fleetgate-system}",
+                "{kind: Group, name: 'system:authenticated'}"
+            })
+    void d4NoOtherSubjectIsBound(String subjects) throws IOException, InterruptedException {
+        assertDenied(write(MARKER, CORE.replace(Site.CONTROLLER, subjects)), "its one subject");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cluster-admin, not currently held", "system:basic-user, the Role that goes with its name"})
+    void d5NoClusterRoleIsBound(String role, String said) throws IOException, InterruptedException {
+        assertDenied(write(MARKER, Site.binding("ClusterRole", "'" + role + "'", Site.CONTROLLER)), said);
+    }
+
+    @Test
+    void d6TheCoreRoleGetsNoSecrets() throws IOException, InterruptedException {
+        write(CORE_ROLE, "rules: " + RoleRules.CORE).output();
+
+        assertDenied(
+                write(CORE_ROLE, "rules: " + RoleRules.CORE.toString().replace("configmaps", "secrets")),
+                "exactly the published rules");
+        assertDenied(
+                write(
+                        CORE_ROLE,
+                        "rules: [" + SECRETS + "verbs: [get]}, "
+                                + RoleRules.CORE.toString().substring(1)),
+                "exactly the published rules");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "verbs: [get]",
+                "verbs: [get], resourceNames: []",
+                "verbs: [get, list], resourceNames: [a]",
+                "verbs: [get], resourceNames: [c-root-token]",
+                "verbs: [get], resourceNames: [a]}, " + SECRETS + "verbs: [get]"
+            })
+    void d7TheReaderOnlyGetsByName(String rule) throws IOException, InterruptedException {
+        assertDenied(write(READER_ROLE, "rules: [" + SECRETS + rule + "}]"), "may only get Secrets by name");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "resourceNames: [database-password]"})
+    void d8TheWriterOnlyChangesSystemSecretsByName(String names) throws IOException, InterruptedException {
+        assertDenied(
+                write(
+                        WRITER_ROLE,
+                        "rules: [" + SECRETS + "verbs: [create]}, " + SECRETS + "verbs: [delete, get, patch, update], "
+                                + names + "}]"),
+                "the writer Role may only");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"escalate", "bind", "impersonate", "*"})
+    void d9NoRoleEscalates(String verb) throws IOException, InterruptedException {
+        for (Piece role : List.of(CORE_ROLE, READER_ROLE, WRITER_ROLE)) {
+            assertDenied(
+                    write(role, "rules: [" + SECRETS + "verbs: ['" + verb + "'], resourceNames: [c-tls-ca]}]"),
+                    "denied request: the ");
+        }
+    }
+
+    @Test
+    void d10TheReadersBindingDoesNotBindTheWriter() throws IOException, InterruptedException {
+        assertDenied(
+                write(READER_BINDING, Site.binding("Role", WRITER_ROLE.objectName(), Site.CONTROLLER)),
+                "the Role that goes with its name");
+    }
+
+    @Test
+    void d11OthersAreNotHeldToThePolicyAndWhatTheyMakeIsSafeFromTheDelegate() throws IOException, InterruptedException {
+        site.create(CORE_ROLE, "", "rules: [" + SECRETS + "verbs: [list]}]");
+
+        assertDenied(write(CORE_ROLE, "rules: " + RoleRules.CORE), "no object of somebody else");
+        assertDenied(delete(CORE_ROLE), "no object of somebody else");
+    }
+
+    @Test
+    void d12TheProvisionerItselfMakesNoRole() throws IOException, InterruptedException {
+        assertDenied(
+                plane.as(
+                        TenantPlane.PROVISIONER,
+                        site,
+                        "create --validate=false -f-",
+                        Site.document(CORE_ROLE, Site.OURS, "")),
+                "cannot create resource \"roles\"");
+    }
+
+    @Test
+    void nothingIsWrittenIntoAProtectedNamespace() throws IOException, InterruptedException {
+        assertDenied(
+                plane.as(
+                        TenantPlane.DELEGATE,
+                        site,
+                        APPLY + " --namespace=kube-system",
+                        Site.document(MARKER, Site.OURS, CORE)),
+                "protected namespace");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theMarkerOfALivingTenantIsNotDeleted(boolean isTrusted) throws IOException, InterruptedException {
+        (isTrusted ? site.trusted() : site.own()).provision("");
+
+        assertDenied(delete(MARKER), "only once every tenant of the namespace is");
+        assertDenied(delete(CORE_ROLE), "only once every tenant of the namespace is");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"labels\":null",
+                "\"finalizers\":[\"a.test/b\"]",
+                "\"ownerReferences\":[{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"name\":\"gone\",\"uid\":\"1\"}]"
+            })
+    void norIsItVoidedOrLeftToTheGarbageCollector(String metadata) throws IOException, InterruptedException {
+        site.own().provision("");
+
+        assertDenied(
+                plane.as(
+                        TenantPlane.DELEGATE,
+                        site,
+                        "patch rolebinding " + MARKER.objectName() + " --type=merge -p {\"metadata\":{" + metadata
+                                + "}}",
+                        ""),
+                "gains neither owners nor finalizers");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "create secret generic loot --namespace=kube-system",
+                "get secret any",
+                "create deployment miner --image=miner"
+            })
+    void theDelegateHasNoneOfTheRightsThatItGrants(String command) throws IOException, InterruptedException {
+        assertDenied(plane.as(TenantPlane.DELEGATE, site, command, ""), "forbidden", "cannot");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}} | changes no label
+            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: null}}}       | changes no label
+            $NS         | {metadata: {labels: {other: restricted}}}                              | changes no label
+            $NS         | {metadata: {annotations: {a: b}}}                                      | changes no spec
+            $NS         | {metadata: {finalizers: [a.test/b]}}                                   | changes no spec
+            $NS         | {metadata: {ownerReferences: [{apiVersion: v1, kind: Node, name: gone, uid: u}]}} | changes no spec
+            kube-system | {metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}} | no protected namespace
+            own         | {spec: {quota: {}}}                                                    | changes no spec
+            own/status  | {status: {provisionedNamespace: bank}}                                 | records no other namespace
+            """)
+    void theProvisionerPatchesNothingButItsLabelsAndItsFinalizer(String object, String patch, String said)
+            throws IOException, InterruptedException {
+        String tenant = site.own().provision("").path();
+        Path kubeconfig = plane.controlPlane().serviceAccountKubeconfig(Site.TRUSTED, FleetgateProcess.PROVISIONER);
+
+        try (Person thief = new Person(Config.fromKubeconfig(kubeconfig.toFile()), site.name())) {
+            assertThatThrownBy(() -> thief.patch(
+                            object.startsWith("own") ? object.replace("own", tenant) : "api/v1/namespaces/" + object,
+                            patch))
+                    .hasMessageContaining(said);
+        }
+    }
+
+    @Test
+    void theAdministratorOfANamespaceCannotForgeItsMarker() throws IOException, InterruptedException {
+        plane.grant("admin", site);
+        plane.as("dana", site, APPLY, Site.document(CORE_ROLE, Site.OURS, "")).output();
+
+        assertDenied(
+                plane.as("dana", site, APPLY, Site.document(MARKER, Site.OURS, CORE)),
+                "only the provisioner hands a namespace over");
+        plane.as("dana", site, APPLY, Site.document(MARKER, "", CORE)).output();
+        assertDenied(
+                plane.as("dana", site, APPLY, Site.document(MARKER, Site.OURS, CORE)),
+                "only the provisioner hands a namespace over");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tenant, openbao-operator-controller, $NS",
+        "provisioner, fleetgate-provisioner, fleetgate-system",
+        "delegate, fleetgate-tenant-delegate, $NS"
+    })
+    void whatEachIdentityMayDoBeyondEverybodyIsAsAgreed(String file, String account, String namespace)
+            throws IOException, InterruptedException {
+        site.createCluster("upgrade: {tokenSecretRef: {name: upgrade-token}}");
+        site.own().provision("");
+        Set<String> everybodys = rights("default", namespace);
+
+        Set<String> rights = rights(account, namespace);
+
+        rights.removeAll(everybodys);
+        Golden.assertPrinted(
+                "can-i/" + file + ".txt", (String.join("\n", rights) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Set<String> rights(String account, String namespace) throws IOException, InterruptedException {
+        return plane.as(FleetgateProcess.userOf(account), site, "auth can-i --list --namespace=" + namespace, "")
+                .output()
+                .lines()
+                .map(line -> line.replaceAll(" +", " "))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Completed write(Piece piece, String fields) throws IOException, InterruptedException {
+        return plane.as(TenantPlane.DELEGATE, site, APPLY, Site.document(piece, Site.OURS, fields));
+    }
+
+    private Completed delete(Piece piece) throws IOException, InterruptedException {
+        return plane.as(TenantPlane.DELEGATE, site, "delete --wait=false " + piece, "");
+    }
+}

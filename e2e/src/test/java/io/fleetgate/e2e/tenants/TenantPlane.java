@@ -1,0 +1,166 @@
+package io.fleetgate.e2e.tenants;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fleetgate.e2e.controlplane.Administrator;
+import io.fleetgate.e2e.controlplane.AuditEntry;
+import io.fleetgate.e2e.controlplane.AuditLevel;
+import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.installation.Deploy;
+import io.fleetgate.e2e.installation.FleetgateProcess;
+import io.fleetgate.e2e.installation.Registration;
+import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.e2e.run.OncePerRun;
+import io.fleetgate.operator.provisioning.Site;
+import io.fleetgate.operator.provisioning.TestedTenant;
+import io.fleetgate.tenancy.TenantPolicy;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** A control plane of its own with all that is shipped for tenants; the processes have the shipped rights and no others. */
+final class TenantPlane implements Closeable {
+
+    static final String PROVISIONER = FleetgateProcess.userOf(FleetgateProcess.PROVISIONER);
+    static final String DELEGATE = TenantPolicy.DEFAULT.delegateUser();
+
+    private final ControlPlane controlPlane;
+    private final FleetgateProcess webhook;
+    private FleetgateProcess provisioner;
+
+    /** Gives tests the one of the run as a parameter. */
+    static final class Extension implements ParameterResolver {
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == TenantPlane.class;
+        }
+
+        @Override
+        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return OncePerRun.get(context, TenantPlane.class, TenantPlane::new);
+        }
+    }
+
+    TenantPlane() throws IOException, InterruptedException {
+        controlPlane = ControlPlane.start(AuditLevel.METADATA);
+        Deploy.kindsAndAccess(controlPlane);
+        applyPolicies();
+        controlPlane.apply(Files.readString(Deploy.TENANTS.resolve("roles.yaml")));
+        webhook = FleetgateProcess.start(
+                controlPlane, FleetgateProcess.WEBHOOK, "webhook", "--tenancy=multi", "--management-listen=off");
+        provisioner = startProvisioner();
+        register(Registration.ofTenants().calling(webhook), "Warning");
+    }
+
+    ControlPlane controlPlane() {
+        return controlPlane;
+    }
+
+    FleetgateProcess webhook() {
+        return webhook;
+    }
+
+    FleetgateProcess provisioner() {
+        return provisioner;
+    }
+
+    /** A new namespace. */
+    Site site() {
+        return Site.of(Administrator.config(controlPlane)).created();
+    }
+
+    /** Lets the user {@code dana} have a built-in role in a namespace, and returns once she has. */
+    void grant(String role, Site site) throws IOException, InterruptedException {
+        controlPlane
+                .kubectl(
+                        "create",
+                        "rolebinding",
+                        "dana",
+                        "--namespace",
+                        site.name(),
+                        "--clusterrole",
+                        role,
+                        "--user=dana")
+                .output();
+        webhook.await(
+                () -> as("dana", site, "auth can-i create openbaotenants", "").succeeded());
+    }
+
+    /** Runs kubectl in a namespace as a user; as the administrator for the empty one. */
+    Completed as(String user, Site site, String command, String input) throws IOException, InterruptedException {
+        return controlPlane.kubectlWithInput(
+                input.replace("$NS", site.name()),
+                ("--as=" + user + " --namespace=$NS " + command)
+                        .replace("$NS", site.name())
+                        .split(" ", -1));
+    }
+
+    void applyPolicies() throws IOException, InterruptedException {
+        StringBuilder all = new StringBuilder();
+        for (JsonNode policy : Deploy.documents(Deploy.TENANTS.resolve("policies.yaml"))) {
+            if (policy.at("/spec/matchConditions/0/name").asText().equals("new-target")) {
+                letSmuggledPass(policy.path("spec"));
+            }
+            all.append(policy).append('\n');
+        }
+        controlPlane.apply(all.toString());
+    }
+
+    /** Returns once the API server says something of a new tenant that shows that it goes by the registration. */
+    void register(Registration registration, String said) throws IOException, InterruptedException {
+        JsonNode manifest = new ObjectMapper().readTree(registration.manifest());
+        letSmuggledPass(manifest.at("/webhooks/0"));
+        controlPlane.apply(manifest.toString());
+        webhook.await(() -> controlPlane
+                .kubectlWithInput(
+                        tenant("targetNamespace: probe"), "create", "-n", Site.TRUSTED, "--dry-run=server", "-f-")
+                .stderr()
+                .contains(said));
+    }
+
+    /** The manifest of the tenant {@code own}. */
+    static String tenant(String spec) {
+        return "---\n{apiVersion: openbao.org/v1alpha1, kind: OpenBaoTenant, metadata: {name: own}"
+                + (spec.isEmpty() ? "" : ", spec: {" + spec + "}") + "}";
+    }
+
+    void restartProvisioner() throws IOException, InterruptedException {
+        provisioner.close();
+
+        provisioner = startProvisioner();
+    }
+
+    /** What the provisioner has asked, in whoever's name, since the audit log was so long; but for its Lease, and its lists and watches of the whole cluster. */
+    List<AuditEntry> requests(long position) throws IOException {
+        return controlPlane
+                .auditLog()
+                .entriesFrom(position)
+                .filter(entry -> entry.user().equals(PROVISIONER)
+                        && !entry.resource().equals("leases")
+                        && (entry.isWrite() || !entry.namespace().isEmpty()))
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        provisioner.close();
+        webhook.close();
+        controlPlane.close();
+    }
+
+    private FleetgateProcess startProvisioner() throws IOException, InterruptedException {
+        return FleetgateProcess.start(
+                controlPlane, FleetgateProcess.OPERATOR, "provisioner-" + System.nanoTime(), "--controllers=tenants");
+    }
+
+    private static void letSmuggledPass(JsonNode guard) {
+        guard.withArrayProperty("matchConditions")
+                .addObject()
+                .put("name", "e2e")
+                .put("expression", "!object.metadata.?annotations." + TestedTenant.UNJUDGED + ".hasValue()");
+    }
+}
