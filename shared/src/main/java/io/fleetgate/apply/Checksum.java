@@ -3,18 +3,19 @@ package io.fleetgate.apply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.fleetgate.text.Sha256;
-import java.util.HexFormat;
+import java.nio.ByteBuffer;
 import java.util.Map;
 
 /** The SHA-256 of a tree, whatever the order of its fields and however its numbers are written. */
-public record Checksum(String hex) {
+public record Checksum(long first, long second, long third, long fourth) {
     /** Of an object without fields. */
     public static final Checksum OF_NOTHING = of(JsonNodeFactory.instance.objectNode());
 
     public static Checksum of(JsonNode tree) {
         StringBuilder text = new StringBuilder();
         write(tree, text);
-        return new Checksum(HexFormat.of().formatHex(Sha256.of(text.toString())));
+        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(text.toString()));
+        return new Checksum(hash.getLong(), hash.getLong(), hash.getLong(), hash.getLong());
     }
 
     private static void write(JsonNode node, StringBuilder text) {

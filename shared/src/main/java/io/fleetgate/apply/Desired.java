@@ -33,13 +33,13 @@ public record Desired(
         String apiVersion = rendered.path("apiVersion").asText();
         int slash = apiVersion.indexOf('/');
         GroupKind kind = new GroupKind(
-                apiVersion.substring(0, Math.max(0, slash)),
+                apiVersion.substring(0, Math.max(0, slash)).intern(),
                 rendered.path("kind").asText());
         Address address = Address.of(kind, Watch.key(rendered), share);
         PrunePolicy policy = PrunePolicy.of(kind, rendered);
         return new Desired(
                 address,
-                apiVersion.substring(slash + 1),
+                apiVersion.substring(slash + 1).intern(),
                 share,
                 policy,
                 rendered,
