@@ -241,9 +241,8 @@ spec:
     - message: the provisioner records no other namespace for a tenant than its target
       reason: Forbidden
       expression: |-
-        variables.after.?status.provisionedNamespace.optMap(name,
-          name == variables.after.?spec.targetNamespace.orValue('-') || name == variables.before.?status.provisionedNamespace.orValue('-')
-        ).orValue(true)
+        variables.after.?status.provisionedNamespace in [
+          optional.none(), variables.after.?spec.targetNamespace, variables.before.?status.provisionedNamespace]
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

@@ -10,6 +10,7 @@ import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.tenancy.TenantPolicy;
+import io.fleetgate.tenancy.boundary.StoredBoundary;
 import io.fleetgate.tenancy.preview.BoundaryWarnings;
 import io.fleetgate.tenancy.preview.TenantPlan;
 import io.fleetgate.tenancy.preview.TenantPlanner;
@@ -20,19 +21,16 @@ import java.util.stream.Stream;
 /**
  * What a change set has to do with tenants.
  *
- * @param base with the namespaces that the set creates
+ * @param base with the namespaces that the set creates, and with what it does to Roles, bindings, quotas and limits
  */
 record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
 
     static Boundaries of(TenantPolicy policy, Snapshot stored, List<Proposal> proposals, ChangeSet changes) {
         Snapshot base = stored;
-        boolean knowsNamespaces = stored.completeness(TenancyKinds.NAMESPACE).equals(Completeness.COMPLETE);
         for (Proposal proposal : proposals) {
-            if (knowsNamespaces
-                    && proposal instanceof Proposal.Apply apply
-                    && apply.kind().equals(TenancyKinds.NAMESPACE)
-                    && stored.find(TenancyKinds.NAMESPACE, apply.key()).isEmpty()) {
-                base = base.with(apply.object());
+            if (TenancyKinds.OF_BOUNDARIES.contains(proposal.kind())
+                    && stored.completeness(proposal.kind()).equals(Completeness.COMPLETE)) {
+                base = after(proposal, base);
             }
         }
         return new Boundaries(new TenantPlanner(policy), base, changes);
@@ -59,6 +57,18 @@ record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
                                 .filter(namespace -> !planner.isHandedOver(base, changes, namespace))
                                 .map(namespace -> about(namespace, notHandedOver)))
                 .toList();
+    }
+
+    /** Whoever applies over a namespace or over an object of ours leaves our fields and our field manager in it. */
+    private static Snapshot after(Proposal proposal, Snapshot snapshot) {
+        boolean isNamespace = proposal.kind().equals(TenancyKinds.NAMESPACE);
+        boolean stays = snapshot.find(proposal.kind(), proposal.key())
+                .filter(stored -> isNamespace || StoredBoundary.isOurs(stored))
+                .isPresent();
+        return switch (proposal) {
+            case Proposal.Apply apply -> stays ? snapshot : snapshot.with(apply.object());
+            case Proposal.Delete delete -> snapshot.without(delete.kind(), delete.key());
+        };
     }
 
     private static PlanProblem about(String namespace, Problem problem) {

@@ -11,6 +11,7 @@ import static io.fleetgate.fixture.Tenants.targeting;
 
 import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.fixture.Fleet;
+import io.fleetgate.fixture.Tenants;
 import io.fleetgate.policy.RulePolicy;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Change;
@@ -49,10 +50,7 @@ final class TenantExamples {
                         "another cluster's root token",
                         holder,
                         cluster("evil", "unseal: {credentialsSecretRef: {name: vault-root-token}}")),
-                applied(
-                        "a name that is taken",
-                        "---\n{apiVersion: v1, kind: ResourceQuota, metadata: {namespace: shop, name: openbao-operator-tenant-quota}}\n",
-                        holder),
+                applied("a name that is taken", Tenants.FOREIGN_QUOTA, holder),
                 warned("a new tenant", vault, new Change.Create(Fleet.object(holder))),
                 warned(
                         "less quota, no limits",
@@ -63,6 +61,10 @@ final class TenantExamples {
                         holder + vault,
                         update(vault, cluster("vault", "selfInit: {enabled: true}"))),
                 warned("a deletion", holder, new Change.Delete(Fleet.object(holder))),
+                warned(
+                        "a deletion before another claim",
+                        holder + claim("shop/own", "", ""),
+                        new Change.Delete(Fleet.object(holder))),
                 warned("a deletion under a cluster", holder + vault, new Change.Delete(Fleet.object(holder))));
     }
 

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Golden;
+import io.fleetgate.fixture.Tenants;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.Proposal;
 import io.fleetgate.store.Allowance;
@@ -19,6 +20,7 @@ import io.fleetgate.tenancy.PodSecurityMode;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenantPolicy;
 import io.fleetgate.tenancy.preview.TenantPlan;
+import io.fleetgate.tenancy.provision.ClaimState;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -88,5 +90,14 @@ class TenantReportTest {
                         .problems()
                         .toString())
                 .doesNotContain("is not handed over");
+    }
+
+    @Test
+    void aForeignObjectAmongTheDocumentsTakesItsName() {
+        Plan plan =
+                plan(TenantPolicy.DEFAULT, SHOP, Fleet.apply(Tenants.FOREIGN_QUOTA + claim(ADMINS, "", "quota: {}")));
+
+        assertThat(plan.tenants().getFirst().claims().getFirst().state().cause())
+                .isEqualTo(ClaimState.Cause.NAME_TAKEN);
     }
 }

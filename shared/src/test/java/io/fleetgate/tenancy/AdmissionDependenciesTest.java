@@ -39,7 +39,8 @@ class AdmissionDependenciesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             name: fleetgate-tenant-delegate        | name: other           | Policy fleetgate-tenant-delegate is missing
-            name: fleetgate-tenant-cleanup-trusted | name: other           | Binding fleetgate-tenant-cleanup-trusted is missing
+            namespace: fleetgate-system            | namespace: other      | has paramRef.namespace fleetgate-system
+            name: fleetgate-tenant-marker          | name: other           | fleetgate-tenant-marker is missing
             name: fleetgate-tenant-provisioner     | name: other           | fleetgate-tenant-provisioner is missing
             failurePolicy: Fail                    | failurePolicy: Ignore | does not validate
             validations:                           | auditAnnotations:     | does not validate

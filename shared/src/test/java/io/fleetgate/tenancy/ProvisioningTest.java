@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.fixture.Tenants;
 import io.fleetgate.object.Kind;
 import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
@@ -101,6 +102,19 @@ class ProvisioningTest {
         assertThat(work.steps().stream().flatMap(step -> step.written().stream()))
                 .contains(Piece.QUOTA)
                 .doesNotContain(Piece.WRITER_ROLE, Piece.WRITER_BINDING);
+    }
+
+    @Test
+    void aBindingThatOnlyBorrowsOurFieldManagerIsNotMadeAMarkerPastAnObstacle() {
+        String forged = MARKER.replace(
+                "labels: {app.kubernetes.io/managed-by: openbao-operator}",
+                "managedFields: [{manager: openbao-provisioner}]");
+
+        Work work = decide(stored(SHOP + forged + Tenants.FOREIGN_QUOTA + claim(ADMINS, HELD, "quota: {}")))
+                .work()
+                .orElseThrow();
+
+        assertThat(work.steps()).noneMatch(step -> step.written().isPresent());
     }
 
     @Test

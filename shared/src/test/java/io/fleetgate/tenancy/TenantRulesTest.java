@@ -12,7 +12,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.fixture.Fleet;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
 import io.fleetgate.tenancy.claim.Claim;
+import io.fleetgate.tenancy.claim.ClaimSize;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +83,32 @@ class TenantRulesTest {
     }
 
     @Test
+    void tenantsThatAreHeldBySomebodyCannotBePiledUp() {
+        String pile = IntStream.range(0, 5)
+                .mapToObj(index -> claim("shop/t" + index, DELETED, ""))
+                .collect(Collectors.joining());
+
+        assertThat(problems(pile, claim("shop/more", "", ""))).containsExactly("error TooLarge ");
+        assertThat(problems(pile, claim(ADMINS, "", ""))).isEmpty();
+    }
+
+    @Test
+    void aHugeTenantIsDeniedAndLittleOfItIsKeptWhereItIsStored() {
+        String many = "a, ".repeat(20_000);
+        String huge = claim(ADMINS, HELD.replace("[", "[" + many), "quota: {scopes: [" + many + "]}");
+
+        Claim kept = new Claim(
+                FleetObject.read(
+                        OpenBaoKinds.TENANT, ClaimSize.cut(Fleet.object(huge).document())),
+                TenantPolicy.DEFAULT);
+
+        assertThat(problems("", huge)).containsExactly("error TooLarge spec");
+        assertThat(kept.tenant().document().toString()).hasSizeLessThan(1_000);
+        assertThat(kept.hasBegun()).isTrue();
+        assertThat(kept.problems()).extracting(Problem::reason).containsExactly(Reason.TOO_LARGE);
+    }
+
+    @Test
     void ofTwoNewClaimsOneIsDenied() {
         assertThat(problems("", claim("shop/a", "", "") + claim("shop/b", "", "")))
                 .containsExactly(SUPERSEDED);
@@ -88,6 +120,14 @@ class TenantRulesTest {
                 .isEmpty();
         assertThat(problems(claim(ADMINS, DELETED, "") + cluster("c", ""), claim("shop/t", "", "")))
                 .containsExactly(SUPERSEDED);
+    }
+
+    @Test
+    void aClaimFromANamespaceThatIsTrustedNoMoreKeepsOnlySelfServiceOut() {
+        String lapsed = claim("former/t", HELD, "") + "status: {provisionedNamespace: shop}\n";
+
+        assertThat(problems(lapsed, claim("shop/t", "", ""))).containsExactly(SUPERSEDED);
+        assertThat(problems(lapsed, claim(ADMINS, "", ""))).isEmpty();
     }
 
     @Test
@@ -129,6 +169,10 @@ class TenantRulesTest {
             limitRange: {limits: [{type: Pod, default: {cpu: 1}}]}            | Invalid spec.limitRange.limits[0]
             limitRange: {limits: [{type: PersistentVolumeClaim}]}             | Required spec.limitRange.limits[0]
             limitRange: {limits: [{type: Pod, maxLimitRequestRatio: {cpu: 500m}}]} | Invalid spec.limitRange.limits[0].maxLimitRequestRatio.cpu
+            quota: {hard: {a.test/gpu: 500m}}                                 | Invalid spec.quota.hard['a.test/gpu']
+            quota: {hard: {hugepages-_: 1}}                                   | Invalid spec.quota.hard.hugepages-_
+            limitRange: {limits: [{type: Pod, min: {cpu: 1}, max: {cpu: 2}, maxLimitRequestRatio: {cpu: 3}}]} | Invalid spec.limitRange.limits[0].maxLimitRequestRatio.cpu
+            limitRange: {limits: [{type: Container, max: {a.test/gpu: 2}, defaultRequest: {a.test/gpu: 1}}]} | Contradiction spec.limitRange.limits[0].defaultRequest['a.test/gpu']
             podSecurity: {mode: Enforce}                                      | Invalid spec.podSecurity.mode
             """)
     void whatNoApiServerWouldTakeIsDeniedAtItsPath(String spec, String problem) {

@@ -7,6 +7,7 @@ import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.tenancy.boundary.Digests;
 import io.fleetgate.tenancy.boundary.Piece;
+import io.fleetgate.tenancy.claim.ClaimSize;
 import io.fleetgate.tenancy.provision.AdmissionDependencies;
 import java.util.List;
 import java.util.Optional;
@@ -36,12 +37,11 @@ public final class TenancyInterests {
     private static List<Interest> all(Optional<UnaryOperator<ObjectNode>> occupants) {
         return Stream.concat(
                         Stream.of(
-                                new Interest(OpenBaoKinds.TENANT, Set.of(), Optional.empty()),
+                                new Interest(OpenBaoKinds.TENANT, Set.of(), Optional.of(ClaimSize::cut)),
                                 new Interest(OpenBaoKinds.CLUSTER, Set.of(), occupants),
                                 new Interest(OpenBaoKinds.RESTORE, Set.of(), occupants),
-                                new Interest(TenancyKinds.POLICY, AdmissionDependencies.NAMES, Optional.empty()),
-                                new Interest(
-                                        TenancyKinds.POLICY_BINDING, AdmissionDependencies.NAMES, Optional.empty()),
+                                new Interest(TenancyKinds.POLICY, AdmissionDependencies.POLICIES, Optional.empty()),
+                                new Interest(TenancyKinds.POLICY_BINDING, Set.of(), Optional.empty()),
                                 new Interest(
                                         TenancyKinds.WEBHOOKS,
                                         Set.of(AdmissionDependencies.REGISTRATION),

@@ -232,13 +232,26 @@ class PrivilegeE2E {
     void theProvisionerPatchesNothingButItsLabelsAndItsFinalizer(String object, String patch, String said)
             throws IOException, InterruptedException {
         String tenant = site.own().provision("").path();
-        Path kubeconfig = plane.controlPlane().serviceAccountKubeconfig(Site.TRUSTED, FleetgateProcess.PROVISIONER);
 
-        try (Person thief = new Person(Config.fromKubeconfig(kubeconfig.toFile()), site.name())) {
+        try (Person thief = thief()) {
             assertThatThrownBy(() -> thief.patch(
                             object.startsWith("own") ? object.replace("own", tenant) : "api/v1/namespaces/" + object,
                             patch))
                     .hasMessageContaining(said);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-", ""})
+    void norDoesItHideATenantFromTheCleanupPolicyThatHasRecordedNoNamespace(String recorded)
+            throws IOException, InterruptedException {
+        site.own().smuggle("podSecurity: {mode: external}").await("SecurityViolation");
+        String tenant = site.own().path();
+
+        try (Person thief = thief()) {
+            assertThatThrownBy(() ->
+                            thief.patch(tenant + "/status", "{status: {provisionedNamespace: '" + recorded + "'}}"))
+                    .hasMessageContaining("records no other namespace");
         }
     }
 
@@ -273,6 +286,11 @@ class PrivilegeE2E {
         rights.removeAll(everybodys);
         Golden.assertPrinted(
                 "can-i/" + file + ".txt", (String.join("\n", rights) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private Person thief() throws IOException, InterruptedException {
+        Path kubeconfig = plane.controlPlane().serviceAccountKubeconfig(Site.TRUSTED, FleetgateProcess.PROVISIONER);
+        return new Person(Config.fromKubeconfig(kubeconfig.toFile()), site.name());
     }
 
     private Set<String> rights(String account, String namespace) throws IOException, InterruptedException {

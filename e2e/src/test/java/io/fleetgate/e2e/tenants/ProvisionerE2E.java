@@ -8,14 +8,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.e2e.controlplane.AuditEntry;
+import io.fleetgate.e2e.fleet.Figures;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.object.FleetObject;
+import io.fleetgate.operator.RunningControllers;
 import io.fleetgate.operator.applying.Rendered;
 import io.fleetgate.operator.applying.TestedConfig;
 import io.fleetgate.operator.provisioning.CleanupRules;
 import io.fleetgate.operator.provisioning.ProvisioningRules;
 import io.fleetgate.operator.provisioning.Site;
 import io.fleetgate.operator.provisioning.TestedTenant;
+import io.fleetgate.tenancy.boundary.Piece;
 import io.fleetgate.tenancy.boundary.StoredBoundary;
 import java.io.IOException;
 import java.util.List;
@@ -53,8 +56,16 @@ class ProvisionerE2E implements ProvisioningRules, CleanupRules {
     }
 
     @Test
-    void theAuditLogShowsTheMarkerAsTheLastWriteIntoTheNamespace() throws IOException {
+    void theAuditLogShowsTheMarkerAsTheLastWriteIntoTheNamespace() throws IOException, InterruptedException {
         site.createCluster("tls: {mode: External}");
+        long version = site.person()
+                .get(Site.CLUSTERS + "/c")
+                .at("/metadata/resourceVersion")
+                .asLong();
+        plane.provisioner()
+                .await(() -> Figures.of(plane.provisioner().get("/metrics").body())
+                                .get("fleetgate_operator_store_resource_version{kind=\"OpenBaoCluster\"}")
+                        >= version);
 
         site.trusted().provision(Site.CEILINGS);
 
@@ -114,6 +125,7 @@ class ProvisionerE2E implements ProvisioningRules, CleanupRules {
         plane.controlPlane().apply("---\n" + documents);
 
         site.trusted().await("Provisioned");
+        site.await(Piece.READER_BINDING, "/kind", "\"RoleBinding\"");
         assertThat(site.pieces().stream()
                         .<JsonNode>map(piece ->
                                 StoredBoundary.ourPart(FleetObject.read(piece.kind(), (ObjectNode) site.get(piece)))))
@@ -137,14 +149,24 @@ class ProvisionerE2E implements ProvisioningRules, CleanupRules {
 
     @Test
     void aQuotaWhoseScopesChangeIsMadeAnewButOnlyIfTheApiServerTakesTheNewOne() {
-        TestedTenant tenant = site.trusted().provision(Site.CEILINGS);
-        JsonNode uid = site.get(QUOTA).at("/metadata/uid");
+        TestedTenant tenant = site.trusted().provision("quota: {hard: {pods: 9, resourcequotas: 1}}");
+        site.await(QUOTA, "/status/used/resourcequotas", "\"1\"");
+        tenant.patch("{spec: {quota: {scopes: [NotTerminating], hard: {resourcequotas: null}}}}")
+                .await("Provisioned");
+        site.person()
+                .create(
+                        "resourcequotas",
+                        "{apiVersion: v1, kind: ResourceQuota, metadata: {name: platform}, spec: {hard: {resourcequotas: 1}}}");
+        RunningControllers.await(
+                "the platform's quota counts",
+                () -> site.person()
+                        .get("resourcequotas/platform")
+                        .path("status")
+                        .has("used"));
 
-        tenant.patch("{spec: {quota: {scopes: [NotTerminating], hard: {example.test/half: 500m}}}}")
-                .await("WriteFailed");
-        assertThat(site.get(QUOTA).at("/metadata/uid")).isEqualTo(uid);
+        assertThat(tenant.patch("{spec: {quota: {scopes: [Terminating]}}}").await("QuotaExceeded"))
+                .contains("limited: resourcequotas=1");
 
-        tenant.patch("{spec: {quota: {hard: {example.test/half: null}}}}").await("Provisioned");
         assertThat(site.get(QUOTA).at("/spec/scopes/0").asText()).isEqualTo("NotTerminating");
     }
 

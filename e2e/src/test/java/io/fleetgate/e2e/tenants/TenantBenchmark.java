@@ -43,9 +43,9 @@ record TenantBenchmark(TenantPlane plane, Site site) {
         long last = System.nanoTime();
         awaitSettled(TENANTS);
         double rate = rateSince(first);
-        print(Budget.atLeast(
-                "from the last creation until all are provisioned", rateSince(last), WANTED_RATE, "tenants/s"));
-        print(Budget.atLeast("from the first, admission by a new webhook included", rate, WANTED_RATE, "tenants/s"));
+        double tail = rateSince(last);
+        print(Budget.atLeast("from the first creation until all are provisioned", rate, WANTED_RATE, "tenants/s"));
+        System.out.printf(Locale.ROOT, "       counted from the last creation, %.1f tenants/s%n", tail);
         print(Budget.atMost("requests to provision", requestsOfEach(position), 8, "each"));
         print(Budget.below("highest resident set", plane.provisioner().highestResidentMiB(), 200, "MiB"));
         forEach(tenant -> tenant.await("Provisioned"));

@@ -48,10 +48,10 @@ final class TenantPlane implements Closeable {
     TenantPlane() throws IOException, InterruptedException {
         controlPlane = ControlPlane.start(AuditLevel.METADATA);
         Deploy.kindsAndAccess(controlPlane);
-        applyPolicies();
         controlPlane.apply(Files.readString(Deploy.TENANTS.resolve("roles.yaml")));
         webhook = FleetgateProcess.start(
                 controlPlane, FleetgateProcess.WEBHOOK, "webhook", "--tenancy=multi", "--management-listen=off");
+        applyPolicies();
         provisioner = startProvisioner();
         register(Registration.ofTenants().calling(webhook), "Warning");
     }
@@ -99,6 +99,7 @@ final class TenantPlane implements Closeable {
                         .split(" ", -1));
     }
 
+    /** Returns once the API server enforces them. */
     void applyPolicies() throws IOException, InterruptedException {
         StringBuilder all = new StringBuilder();
         for (JsonNode policy : Deploy.documents(Deploy.TENANTS.resolve("policies.yaml"))) {
@@ -108,6 +109,10 @@ final class TenantPlane implements Closeable {
             all.append(policy).append('\n');
         }
         controlPlane.apply(all.toString());
+        webhook.await(() -> controlPlane
+                .kubectl("create", "quota", "probe", "--dry-run=server", "--as=" + DELEGATE)
+                .stderr()
+                .contains("denied request"));
     }
 
     /** Returns once the API server says something of a new tenant that shows that it goes by the registration. */

@@ -81,7 +81,10 @@ final class BoundaryWriter {
     private Optional<Setback> replace(BoundaryStep.Replace step) throws InterruptedException {
         if (step.piece().isCeiling()) {
             Outcome tried = send(step.id(), Verb.TRY_CREATE, step.wanted());
-            if (!tried.equals(new Outcome.Conflict(Outcome.Conflict.Why.EXISTS))) {
+            boolean isInItsOwnWay = tried instanceof Outcome.Refused refused
+                    && refused.message()
+                            .contains("exceeded quota: " + step.piece().objectName() + ",");
+            if (!isInItsOwnWay && !tried.equals(new Outcome.Conflict(Outcome.Conflict.Why.EXISTS))) {
                 return Setback.of(step.id(), tried).or(() -> Optional.of(Setback.STALE));
             }
         }

@@ -12,6 +12,8 @@ import io.fleetgate.tenancy.provision.Provisioning;
 import io.fleetgate.tenancy.provision.Ruling;
 import io.fleetgate.tenancy.provision.Work;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,28 +61,20 @@ final class NamespacePasses {
     Optional<Setback> over(String namespace) throws InterruptedException {
         Optional<FleetObject<?>> unfinished = vanished.of(namespace);
         StoredBoundary stored = new StoredBoundary(store.get(), namespace);
-        Provisioning decision = decide(stored);
-        Optional<Setback> setback = carryOut(decision, stored);
-        if (unfinished.isEmpty() || setback.isPresent()) {
-            return setback;
+        List<String> unguarded = new AdmissionDependencies(stored.snapshot(), policy).missing();
+        Optional<Work> leftOver =
+                unfinished.flatMap(tenant -> Provisioning.ofVanished(tenant, stored, policy, unguarded));
+        Optional<Setback> setback = settle(Provisioning.of(stored, policy, unguarded), stored);
+        if (setback.isEmpty() && leftOver.isPresent()) {
+            setback = carryOut(leftOver.get(), stored);
         }
-        if (decision.work().isEmpty()) {
-            StoredBoundary remembered = new StoredBoundary(stored.snapshot().with(unfinished.get()), namespace);
-            Work work = decide(remembered).work().orElseThrow();
-            setback = carryOut(work, remembered);
-            if (setback.isPresent() || work.ruling().isHeld()) {
-                return setback;
-            }
+        if (setback.isEmpty() && leftOver.filter(work -> work.ruling().isHeld()).isEmpty()) {
+            unfinished.ifPresent(tenant -> vanished.forget(namespace, tenant));
         }
-        vanished.forget(namespace, unfinished.get());
-        return Optional.empty();
+        return setback;
     }
 
-    private Provisioning decide(StoredBoundary stored) {
-        return Provisioning.of(stored, policy, new AdmissionDependencies(stored.snapshot(), policy).missing());
-    }
-
-    private Optional<Setback> carryOut(Provisioning decision, StoredBoundary stored) throws InterruptedException {
+    private Optional<Setback> settle(Provisioning decision, StoredBoundary stored) throws InterruptedException {
         List<Setback> setbacks = new ArrayList<>();
         if (decision.work().isPresent()) {
             Work work = decision.work().get();
@@ -107,20 +101,20 @@ final class NamespacePasses {
             if (setbacks.isEmpty() || work.survivesFailure(step)) {
                 Optional<Setback> setback = boundaries.perform(step);
                 setback.ifPresent(setbacks::add);
-                boolean wasWanted = step instanceof BoundaryStep.Label
-                        || step.written()
-                                .filter(piece -> isSameAllowlist || !piece.isOfTheAllowlist())
-                                .isPresent();
-                if (setback.isEmpty() && wasWanted && ruling.wasProvisioned()) {
+                if (setback.isEmpty() && work.isRepair(step, piece -> isSameAllowlist || !piece.isOfTheAllowlist())) {
                     claims.events().repaired(ruling.claim().tenant(), step.id());
                 }
             }
         }
         if (!setbacks.isEmpty()) {
-            return conclude(new Ruling(ruling.claim(), ruling.state(), true), setbacks.getFirst());
+            return conclude(
+                    new Ruling(ruling.claim(), ruling.state(), true),
+                    Collections.min(
+                            setbacks,
+                            Comparator.comparing(setback -> setback.state().isEmpty())));
         }
         Optional<Setback> unreported = claims.conclude(ruling);
-        if (unreported.isEmpty()) {
+        if (unreported.isEmpty() && !ruling.state().equals(ClaimState.RELEASED)) {
             settled.put(stored.name(), allowlist);
         }
         return unreported;

@@ -37,11 +37,13 @@ import org.slf4j.LoggerFactory;
 public final class Provisioner implements ControllerGroup, LeadershipListener {
 
     private static final Logger LOG = LoggerFactory.getLogger(Provisioner.class);
+    private static final Duration UNDECIDED = Duration.ofSeconds(30);
 
     private final WorkQueue<String> queue = new WorkQueue<>();
     private final Retries<String> retries = new Retries<>();
     private final Resync resync = new Resync();
     private final Settings settings;
+    private final VanishedClaims vanished;
     private final FleetStore store;
     private final WriteGateway gateway;
     private final NamespacePasses passes;
@@ -57,7 +59,7 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
     public Provisioner(
             KubernetesClient client, Settings settings, Fence fence, EventRecorder events, MeterRegistry registry) {
         this.settings = settings;
-        VanishedClaims vanished = new VanishedClaims(settings.policy());
+        this.vanished = new VanishedClaims(settings.policy());
         this.store = FleetStore.start(
                 client,
                 Snapshot.empty(TenancyKinds.ALL, List.of(Claims.BY_NAMESPACE)),
@@ -148,7 +150,7 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
     }
 
     private void enqueueAll() {
-        enqueue(Concerns.all(store.snapshot()));
+        enqueue(Stream.concat(Concerns.all(store.snapshot()), vanished.namespaces()));
     }
 
     private void enqueue(Stream<String> namespaces) {
@@ -177,7 +179,9 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
         try {
             return passes.over(namespace).map(Setback::pause);
         } catch (UndecidableException e) {
-            return Optional.of(Duration.ZERO);
+            // No failure, or each start would use up the short waits. Once more is known, everything is looked at.
+            queue.addAfter(namespace, UNDECIDED);
+            return Optional.empty();
         } catch (RuntimeException e) {
             // A mistake in a decision about one namespace must not keep the others from being provisioned.
             LOG.atError()

@@ -10,6 +10,7 @@ import io.fleetgate.tenancy.claim.Claim;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /**
  * Tenants that are gone although they had the finalizer. An API server looks for finalizers when a deletion arrives, and does not look
@@ -37,9 +38,13 @@ final class VanishedClaims implements StoreListener {
         }
     }
 
-    /** The tenant that is still to be cleaned up in a namespace, terminating. */
+    /** The tenant that is still to be cleaned up in a namespace. */
     Optional<FleetObject<?>> of(String namespace) {
         return Optional.ofNullable(byNamespace.get(namespace));
+    }
+
+    Stream<String> namespaces() {
+        return byNamespace.keySet().stream();
     }
 
     /** It is cleaned up, or another answers for the namespace. */
@@ -49,7 +54,7 @@ final class VanishedClaims implements StoreListener {
 
     private void note(Claim gone) {
         if (gone.isAuthorized() && gone.hasFinalizer() && !gone.tenant().isTerminating()) {
-            byNamespace.put(gone.namespace(), gone.tenant().terminating());
+            byNamespace.put(gone.namespace(), gone.tenant());
         }
     }
 }

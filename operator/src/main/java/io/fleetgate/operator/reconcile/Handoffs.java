@@ -14,7 +14,6 @@ import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
-import io.fleetgate.tenancy.boundary.Piece;
 import io.fleetgate.tenancy.boundary.StoredBoundary;
 import io.fleetgate.text.FirstFew;
 import java.util.HashMap;
@@ -101,9 +100,6 @@ public final class Handoffs implements AutoCloseable {
 
     private boolean isHandedOver(Snapshot known, String namespace) {
         return known.completeness(TenancyKinds.ROLE_BINDING).equals(Completeness.COMPLETE)
-                && new StoredBoundary(known, namespace)
-                        .find(Piece.MARKER)
-                        .filter(marker -> tenancy.isMarker(marker.document()))
-                        .isPresent();
+                && new StoredBoundary(known, namespace).isHandedOver(tenancy);
     }
 }

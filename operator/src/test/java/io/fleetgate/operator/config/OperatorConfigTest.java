@@ -9,13 +9,16 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.resolver.Fallback;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.rollout.RolloutPolicy.UnmatchedHosts;
+import io.fleetgate.tenancy.TenantPolicy;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OperatorConfigTest {
     private static final String KNOWN = "profile,releasebinding,release,componentversion,component,target,registry,"
-            + "registrybinding,rendertask,renderartifact,referencegrant,haproxytemplateconfig";
+            + "registrybinding,rendertask,renderartifact,referencegrant,haproxytemplateconfig,tenants";
 
     @Test
     void byDefaultTagsAreDeletedAndNoForeignTokenServerIsTrusted() {
@@ -52,12 +55,33 @@ class OperatorConfigTest {
                         Duration.ofSeconds(15),
                         Duration.ofSeconds(10),
                         Duration.ofSeconds(2)));
-        assertThat(config.scope().controllers()).containsExactlyInAnyOrder(ControllerName.values());
+        assertThat(config.scope().controllers()).isEqualTo(EnumSet.complementOf(EnumSet.of(ControllerName.TENANTS)));
         assertThat(config.scope().contains(ControllerName.PROFILE, "any")).isTrue();
         assertThat(config.writes()).isEqualTo(new WriteLimits(16, 1_000));
         assertThat(config.resync()).isEqualTo(Duration.ofMinutes(10));
         assertThat(config.staleAfter()).isEqualTo(Duration.ofMinutes(1));
         assertThat(config.rollout()).isEqualTo(RolloutPolicy.DEFAULT);
+    }
+
+    @Test
+    void theProvisionerRunsAloneAndHasALeaseOfItsOwn() {
+        assertThat(valid(Map.of("controllers", "tenants")).lease().orElseThrow().name())
+                .isEqualTo("fleetgate-provisioner");
+        assertThat(problems(Map.of("controllers", "tenants,target")))
+                .singleElement()
+                .asString()
+                .endsWith("a process of its own");
+    }
+
+    @Test
+    void theOwnNamespaceAndTheTrustedOnesAreProtectedWhateverElseIs() {
+        TenantPolicy policy = valid(Map.of("protected-namespaces", "infra-*", "trusted-namespaces", "platform"))
+                .tenants();
+
+        assertThat(Stream.of("infra-dns", "platform", "fleetgate-system", "default")
+                        .filter(policy::protects))
+                .containsExactly("infra-dns", "platform", "fleetgate-system");
+        assertThat(problems(Map.of("protected-namespaces", "*-system"))).hasSize(1);
     }
 
     @Test

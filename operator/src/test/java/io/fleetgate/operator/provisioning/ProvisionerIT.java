@@ -171,8 +171,9 @@ class ProvisionerIT implements ProvisioningRules, CleanupRules {
     }
 
     @Test
-    void whenAnotherNamespaceIsTrustedTheOldClaimsLoseTheirSayAndTheirBoundariesStay() {
+    void whenAnotherNamespaceIsTrustedTheOldClaimsLoseTheirSayButNotToSelfService() {
         TestedTenant tenant = site().trusted().provision(Site.CEILINGS);
+        site().own().create("quota: {hard: {pods: 100000}}").await("Superseded");
         TenantPolicy usual = TenantPolicy.DEFAULT;
 
         scripted.lead(new TenantPolicy(
@@ -184,6 +185,13 @@ class ProvisionerIT implements ProvisioningRules, CleanupRules {
                 usual.delegate()));
 
         assertThat(tenant.await("SecurityViolation")).endsWith("create it in platform");
+        site().own().patch("{spec: {quota: {hard: {pods: 99999}}}}").await("Superseded");
+        assertThat(site().get(QUOTA).at("/spec/hard/pods").asText()).isEqualTo("10");
+        site().person()
+                .patch(
+                        ScriptedSite.ADMISSION + "validatingadmissionpolicybindings/fleetgate-tenant-cleanup-trusted",
+                        "{spec: {paramRef: {namespace: platform}}}");
+        new TestedTenant(site().person(), "platform", "moved").provision(Site.CEILINGS);
         tenant.delete().awaitGone();
         assertThat(site().pieces()).containsExactly(QUOTA, LIMITS, CORE_ROLE, MARKER);
     }

@@ -37,7 +37,7 @@ public interface ProvisioningRules {
         assertThat(hostile.finalizers()).isEmpty();
         assertThat(site().pieces()).isEmpty();
         assertThat(site().podSecurity()).containsOnly("");
-        assertThat(hostile.awaitEvents()).containsExactly("SecurityViolation: " + message);
+        assertThat(hostile.awaitEvents("SecurityViolation")).containsExactly("SecurityViolation: " + message);
     }
 
     @Test
@@ -90,7 +90,7 @@ public interface ProvisioningRules {
         site().patch(CORE_ROLE, "{rules: [{apiGroups: [''], resources: [secrets], verbs: [list]}]}");
 
         site().await(CORE_ROLE, "/rules", RoleRules.CORE);
-        assertThat(tenant.awaitEvents())
+        assertThat(tenant.eventsSoFar())
                 .singleElement()
                 .asString()
                 .startsWith("DriftRepaired")
@@ -197,7 +197,7 @@ public interface ProvisioningRules {
 
         site().own().provision("");
 
-        assertThat(site().pieces()).containsExactly(CORE_ROLE, WRITER_ROLE, WRITER_BINDING, MARKER);
+        site().awaitPieces(CORE_ROLE, WRITER_ROLE, WRITER_BINDING, MARKER);
     }
 
     @Test
@@ -216,14 +216,28 @@ public interface ProvisioningRules {
 
         label("pod-security.kubernetes.io/enforce: privileged, pod-security.kubernetes.io/warn: null");
 
-        assertThat(tenant.awaitEvents()).singleElement().asString().endsWith("Namespace " + site().name());
+        tenant.awaitEvents("DriftRepaired");
+        assertThat(tenant.eventsSoFar()).singleElement().asString().endsWith("Namespace " + site().name());
         assertThat(site().podSecurity()).containsOnly("restricted");
+    }
+
+    @Test
+    default void aRightThatCannotBeTakenBackIsToldOf() {
+        site().createCluster("");
+        TestedTenant tenant = site().own().provision("");
+        site().awaitPieces(CORE_ROLE, WRITER_ROLE, WRITER_BINDING, MARKER);
+        site().patch(WRITER_BINDING, "{metadata: {finalizers: [example.test/hold]}}");
+
+        site().person().delete(Site.CLUSTERS + "/c");
+
+        assertThat(tenant.await("ObjectTerminating")).contains(WRITER_BINDING.objectName());
     }
 
     @Test
     default void whatIsDeletedByHandComesBack() {
         site().createCluster("tls: {mode: External}");
         site().trusted().provision(Site.CEILINGS);
+        site().awaitPieces(Piece.values());
 
         Stream.of(Piece.values()).forEach(site()::delete);
 
@@ -289,6 +303,9 @@ public interface ProvisioningRules {
 
         assertThat(tenant.patch("{spec: {quota: {hard: {pods: many}}}}").await("InvalidSpec"))
                 .startsWith("spec.quota.hard.pods: ");
+        assertThat(tenant.patch("{spec: {quota: {scopes: [" + "a, ".repeat(2_000) + "]}}}")
+                        .await("InvalidSpec"))
+                .startsWith("spec: is larger");
         assertThat(site().get(QUOTA).at("/spec/hard/pods").asText()).isEqualTo("10");
     }
 

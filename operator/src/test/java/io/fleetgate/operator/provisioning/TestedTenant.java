@@ -71,16 +71,26 @@ public record TestedTenant(Person person, String namespace, String name) {
         RunningControllers.await("the tenant is gone", () -> get().isMissingNode());
     }
 
-    /** Waits for an event about it; returns all there are, as {@code reason: note}. */
-    public List<String> awaitEvents() {
+    /** The events about it so far; to know that they have all come, it is given an invalid spec, which is told after them. */
+    public List<String> eventsSoFar() {
+        patch("{metadata: {annotations: {" + UNJUDGED + ": 'true'}}, spec: {podSecurity: {mode: none}}}");
+        return awaitEvents("InvalidSpec").stream()
+                .filter(event -> !event.startsWith("InvalidSpec"))
+                .toList();
+    }
+
+    /** Waits for an event of a reason; returns all there are, as {@code reason: note}, and with the count of one that stands for several. */
+    public List<String> awaitEvents(String reason) {
         Supplier<List<String>> events = () -> person.get("apis/events.k8s.io/v1/namespaces/" + namespace + "/events")
                 .path("items")
                 .valueStream()
                 .filter(event -> event.at("/regarding/name").asText().equals(name))
                 .map(event -> event.path("reason").asText() + ": "
-                        + event.path("note").asText())
+                        + event.path("note").asText()
+                        + event.at("/series/count").asText())
                 .toList();
-        RunningControllers.await("there is an event", () -> !events.get().isEmpty());
+        RunningControllers.await(
+                "there is an event", () -> events.get().stream().anyMatch(event -> event.startsWith(reason)));
         return events.get();
     }
 

@@ -6,6 +6,7 @@ import io.fleetgate.api.openbao.OpenBaoTenantSpec;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.object.Part;
 import io.fleetgate.policy.Rule;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.problem.Reason;
@@ -17,6 +18,7 @@ import io.fleetgate.tenancy.TenantPolicy;
 import io.fleetgate.tenancy.boundary.Allowlist;
 import io.fleetgate.tenancy.boundary.StoredBoundary;
 import io.fleetgate.tenancy.claim.Claim;
+import io.fleetgate.tenancy.claim.ClaimSize;
 import io.fleetgate.tenancy.claim.Claims;
 import io.fleetgate.tenancy.claim.Targeting;
 import io.fleetgate.tenancy.preview.BoundaryWarnings;
@@ -65,6 +67,17 @@ public record TenantRules(TenantPolicy policy) {
         String namespace = newcomer.namespace();
         StoredBoundary stored = new StoredBoundary(together, namespace);
         List<Claim> claims = Claims.on(together, namespace, policy).all();
+        if (!newcomer.isTrusted()
+                && together.asking(Part.NOTHING)
+                                .inNamespace(OpenBaoKinds.TENANT, namespace)
+                                .size()
+                        > ClaimSize.MOST_CLAIMS) {
+            return Optional.of(Problem.error(
+                    "",
+                    Reason.TOO_LARGE,
+                    "namespace " + namespace + " has " + ClaimSize.MOST_CLAIMS + " tenants already",
+                    "delete them, and remove the finalizers that hold them"));
+        }
         Set<ObjectKey> earlier = Stream.concat(
                         Claims.on(base, namespace, policy).all().stream().map(Claim::key),
                         claims.stream().map(Claim::key).takeWhile(key -> !key.equals(newcomer.key())))
@@ -74,6 +87,7 @@ public record TenantRules(TenantPolicy policy) {
                         .toList())
                 .holder(stored::isOccupied)
                 .filter(holder -> !holder.tenant().isTerminating() || stored.isOccupied())
+                .or(() -> new Claims(claims).lapsed().filter(_ -> !newcomer.isTrusted()))
                 .map(holder -> rivalry(newcomer, holder));
     }
 
@@ -85,7 +99,10 @@ public record TenantRules(TenantPolicy policy) {
         }
         return new TenantPlanner(policy)
                 .plan(base, ChangeSet.of(change), allowance).stream()
-                        .filter(plan -> plan.waitsFor().isEmpty() || !(change instanceof Change.Delete))
+                        .filter(plan -> !(change instanceof Change.Delete)
+                                || new StoredBoundary(base, plan.namespace())
+                                        .namespace()
+                                        .isPresent())
                         .flatMap(plan ->
                                 Stream.concat(BoundaryWarnings.obstacles(plan), BoundaryWarnings.changes(plan)));
     }

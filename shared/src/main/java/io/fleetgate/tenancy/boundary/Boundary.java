@@ -42,7 +42,7 @@ public record Boundary(Map<String, String> labels, Map<Piece, ObjectNode> pieces
             "pod-security.kubernetes.io/audit", "restricted",
             "pod-security.kubernetes.io/warn", "restricted")));
 
-    /** What the holder of a namespace wants. No object has an owner reference: nothing goes because a tenant or its CRD does. */
+    /** What the holder of a namespace wants. No object has an owner reference: the garbage collector would not wait for clusters. */
     public static Boundary of(Claim holder, Allowlist secrets) {
         Map<Piece, ObjectNode> pieces = new EnumMap<>(Piece.class);
         for (Piece piece : Piece.values()) {

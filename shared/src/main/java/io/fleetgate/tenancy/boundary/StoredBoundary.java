@@ -8,6 +8,7 @@ import io.fleetgate.object.ObjectId;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.object.Part;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,12 @@ public record StoredBoundary(Snapshot snapshot, String name) {
 
     /** Whether an object of one of our names is ours: it has our label or our field manager. Any other is never written to. */
     public static boolean isOurs(FleetObject<?> stored) {
-        return Boundary.OPERATOR.equals(stored.labels().get(Boundary.MANAGED_BY))
-                || Digests.hasOurManager(stored.document());
+        return hasOurLabel(stored) || Digests.hasOurManager(stored.document());
+    }
+
+    /** Anybody can write under the name of our field manager; on a marker, a policy guards the label. */
+    public static boolean hasOurLabel(FleetObject<?> stored) {
+        return Boundary.OPERATOR.equals(stored.labels().get(Boundary.MANAGED_BY));
     }
 
     /** What a stored piece says in the fields that are ours; equal to the wanted one where there is nothing to write. */
@@ -57,6 +62,13 @@ public record StoredBoundary(Snapshot snapshot, String name) {
 
     public Optional<FleetObject<JsonNode>> ours(Piece piece) {
         return find(piece).filter(StoredBoundary::isOurs);
+    }
+
+    /** Whether it has a valid marker. */
+    public boolean isHandedOver(Tenancy.Multi tenancy) {
+        return find(Piece.MARKER)
+                .filter(marker -> tenancy.isMarker(marker.document()))
+                .isPresent();
     }
 
     /** Whether no piece of ours is there. */

@@ -33,7 +33,8 @@ final class Amounts {
     static void check(JsonNode amounts, String path, Pattern standard, Consumer<Problem> problems) {
         amounts.forEachEntry((name, amount) -> {
             String where = FieldName.below(path, name);
-            if (!isQualified(name) && !standard.matcher(name).matches()) {
+            if (!isQualified(name)
+                    && !(LabelSyntax.isKey(name) && standard.matcher(name).matches())) {
                 problems.accept(Problem.error(
                         where,
                         Reason.INVALID,
@@ -49,6 +50,11 @@ final class Amounts {
                         "write one such as 10, 500m or 4Gi"));
             }
         });
+    }
+
+    /** Whether it is of another domain than that of Kubernetes, and so comes in whole pieces and is never overcommitted. */
+    static boolean isExtended(String name) {
+        return isQualified(name) && !name.contains("kubernetes.io/") && !name.startsWith("requests.");
     }
 
     static boolean isQualified(String name) {

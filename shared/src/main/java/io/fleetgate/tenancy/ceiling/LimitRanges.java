@@ -59,6 +59,7 @@ public final class LimitRanges {
             }
             ofType(item, path).ifPresent(problems);
             checkAmounts(item, path, problems);
+            checkRatios(item, path, problems);
         }
     }
 
@@ -106,14 +107,38 @@ public final class LimitRanges {
                                 Reason.CONTRADICTION,
                                 "is above " + higher,
                                 "keep " + String.join(" <= ", ASCENDING))))));
+    }
+
+    private static void checkRatios(LimitRangeSpec.Item item, String path, Consumer<Problem> problems) {
+        JsonNode stored = stored(new LimitRangeSpec(List.of(item))).at("/limits/0");
         item.maxLimitRequestRatio().forEach((name, ratio) -> {
-            if (Quantity.exceeds(written.numberNode(1), ratio)) {
+            if (amount(ratio) < 1
+                    || amount(ratio)
+                            > amount(stored.path("max").path(name))
+                                    / amount(stored.path("min").path(name))) {
                 problems.accept(Problem.error(
                         FieldName.below(path + "." + RATIO, name),
                         Reason.INVALID,
-                        "no limit is below its request",
-                        "write 1 or more"));
+                        "is no ratio that a limit and its request can have",
+                        "keep it between 1 and max / min"));
             }
         });
+        item.defaultRequest().forEach((name, request) -> {
+            if ((Amounts.isExtended(name) || name.startsWith("hugepages-"))
+                    && Quantity.exceeds(stored.path("default").path(name), request)) {
+                problems.accept(Problem.error(
+                        FieldName.below(path + ".defaultRequest", name),
+                        Reason.CONTRADICTION,
+                        "cannot be overcommitted",
+                        "make it the same as default"));
+            }
+        });
+    }
+
+    /** Of what is absent or no quantity, a number that is neither above nor below any. */
+    private static double amount(JsonNode written) {
+        return Quantity.of(written)
+                .map(quantity -> quantity.thousandths().doubleValue() / 1000)
+                .orElse(Double.NaN);
     }
 }

@@ -22,7 +22,7 @@ public final class Quotas {
     private static final String HARD = "spec.quota.hard";
     private static final String COMPUTE = "((requests|limits)\\.)?(cpu|memory)";
     private static final Pattern COUNTED = Pattern.compile(
-            "pods|services(\\.nodeports|\\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims|count/.*");
+            "pods|services(\\.nodeports|\\.loadbalancers)?|replicationcontrollers|resourcequotas|secrets|configmaps|persistentvolumeclaims");
     private static final Pattern STANDARD = Pattern.compile(COUNTED + "|" + COMPUTE
             + "|((requests|limits)\\.)?ephemeral-storage|requests\\.storage|(requests\\.)?hugepages-\\w+");
     private static final Pattern OF_PODS = Pattern.compile("pods|" + COMPUTE);
@@ -50,7 +50,7 @@ public final class Quotas {
     public static void check(QuotaSpec quota, Consumer<Problem> problems) {
         Amounts.check(stored(quota).path("hard"), HARD, STANDARD, problems);
         quota.hard().forEach((name, amount) -> {
-            if (COUNTED.matcher(name).matches()
+            if ((COUNTED.matcher(name).matches() || Amounts.isExtended(name))
                     && !Quantity.of(amount).map(Quantity::isWhole).orElse(true)) {
                 problems.accept(Problem.error(
                         FieldName.below(HARD, name), Reason.INVALID, "counts objects", "write a whole number"));

@@ -56,6 +56,14 @@ public record Claim(FleetObject<OpenBaoTenantSpec> tenant, TenantPolicy policy) 
                 && (hasFinalizer() || !provisionedNamespace(tenant).isEmpty());
     }
 
+    /** Whether it has provisioned its target, which only the provisioner can have recorded, and the installation allows that no more. */
+    public boolean hasLapsed() {
+        return !isAuthorized()
+                && !tenant.isTerminating()
+                && !namespace().isEmpty()
+                && provisionedNamespace(tenant).equals(tenant.spec().targetNamespace());
+    }
+
     /** The mode that holds: a self-service claim can only tighten that of the installation. */
     public PodSecurityMode podSecurity() {
         return PodSecurityMode.find(tenant.spec().podSecurity().mode())
@@ -74,6 +82,10 @@ public record Claim(FleetObject<OpenBaoTenantSpec> tenant, TenantPolicy policy) 
 
     /** What is wrong with the spec by itself: admission denies it, and the provisioner refuses it. */
     public List<Problem> problems() {
+        return ClaimSize.problem(tenant).map(List::of).orElseGet(this::problemsOfFields);
+    }
+
+    private List<Problem> problemsOfFields() {
         OpenBaoTenantSpec spec = tenant.spec();
         List<Problem> problems = new ArrayList<>();
         Targeting.refusal(policy, tenant.namespace(), spec.targetNamespace()).ifPresent(problems::add);

@@ -44,7 +44,9 @@ public record Claims(List<Claim> all) {
      * @param isOccupied whether they do; only asked where it matters
      */
     public Optional<Claim> holder(BooleanSupplier isOccupied) {
+        boolean isOpenToSelfService = lapsed().isEmpty();
         List<Claim> candidates = all.stream()
+                .filter(claim -> claim.isTrusted() || isOpenToSelfService)
                 .filter(claim -> claim.isAuthorized()
                         && (claim.hasFinalizer() || !claim.tenant().isTerminating()))
                 .toList();
@@ -52,6 +54,11 @@ public record Claims(List<Claim> all) {
                 .filter(claim -> !claim.tenant().isTerminating() || isOccupied.getAsBoolean())
                 .findFirst()
                 .or(() -> candidates.stream().findFirst());
+    }
+
+    /** One from a namespace that is trusted no more. It writes nothing, but self-service must not get to widen what it has set. */
+    public Optional<Claim> lapsed() {
+        return all.stream().filter(Claim::hasLapsed).findFirst();
     }
 
     private static String created(Claim claim) {

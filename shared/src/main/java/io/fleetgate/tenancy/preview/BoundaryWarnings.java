@@ -24,7 +24,7 @@ public final class BoundaryWarnings {
         return Stream.concat(
                 plan.waitsFor().stream()
                         .map(what -> Problem.warning(
-                                "", Reason.NOT_PROVISIONED, what, "provisioning waits until that changes")),
+                                "", Reason.NOT_PROVISIONED, what, "the provisioner waits until that changes")),
                 plan.claims().stream()
                         .map(Ruling::state)
                         .filter(state -> OBSTACLES.contains(state.cause()))
@@ -34,7 +34,9 @@ public final class BoundaryWarnings {
     /** Who loses what, and each object with what appears in it or vanishes; of one that goes as a whole, only that. */
     public static Stream<Problem> changes(TenantPlan plan) {
         return Stream.concat(
-                        plan.losses().stream().map(loss -> loss.occupant() + " loses " + loss.what()),
+                        Stream.concat(
+                                succession(plan),
+                                plan.losses().stream().map(loss -> loss.occupant() + " loses " + loss.what())),
                         plan.objects().stream()
                                 .flatMap(object -> Stream.concat(
                                         Stream.of(object.action() + "s " + object.id()),
@@ -42,12 +44,23 @@ public final class BoundaryWarnings {
                 .map(line -> Problem.warning("", Reason.BOUNDARY_CHANGES, line, ""));
     }
 
+    private static Stream<String> succession(TenantPlan plan) {
+        return plan.claims().stream()
+                        .anyMatch(ruling -> ruling.state().equals(ClaimState.RELEASED)
+                                && ruling.claim().hasBegun())
+                ? plan.claims().stream()
+                        .filter(ruling -> ruling.isHeld() && ruling.claim().isAuthorized())
+                        .map(heir -> "tenant " + heir.claim().key() + " holds namespace " + plan.namespace()
+                                + " from now on")
+                : Stream.empty();
+    }
+
     private static Problem obstacle(ClaimState state) {
-        String[] whatAndFix = state.message().split("; ", 2);
+
         return Problem.warning(
                 "",
                 state.isProvisioned() ? Reason.STAYS_TERMINATING : Reason.NOT_PROVISIONED,
-                whatAndFix[0],
-                whatAndFix[1]);
+                state.statement(),
+                state.fix());
     }
 }

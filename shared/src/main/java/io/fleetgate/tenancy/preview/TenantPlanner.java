@@ -53,17 +53,19 @@ public record TenantPlanner(TenantPolicy policy) {
 
     /** Whether the operator may write into a namespace once the changes are stored and provisioned. */
     public boolean isHandedOver(Snapshot base, ChangeSet changes, String namespace) {
-        return !(policy.tenancy() instanceof Tenancy.Multi multi && multi.needsMarker(namespace))
-                || Rehearsal.of(existing(new StoredBoundary(base, namespace)), policy)
-                        .then(
-                                changes.changes().stream()
-                                        .filter(change -> namespaces(change).contains(namespace))
-                                        .toList(),
-                                policy)
-                        .settled()
-                        .find(Piece.MARKER)
-                        .filter(marker -> multi.isMarker(marker.document()))
-                        .isPresent();
+        if (!(policy.tenancy() instanceof Tenancy.Multi multi && multi.needsMarker(namespace))) {
+            return true;
+        }
+        StoredBoundary stored = new StoredBoundary(base, namespace);
+        List<Change> ofNamespace = changes.changes().stream()
+                .filter(change -> namespaces(change).contains(namespace))
+                .toList();
+        return (unguarded(base).isEmpty()
+                        ? Rehearsal.of(existing(stored), policy)
+                                .then(ofNamespace, policy)
+                                .settled()
+                        : stored)
+                .isHandedOver(multi);
     }
 
     private Set<String> namespaces(Change change) {
@@ -104,7 +106,6 @@ public record TenantPlanner(TenantPolicy policy) {
                         stored.name());
     }
 
-    /** Policies are not known of a folder, and are then not missed. */
     private List<String> waitsFor(StoredBoundary stored, Rehearsal after) {
         List<String> missing = new ArrayList<>();
         if (stored.namespace().isEmpty()) {
@@ -113,12 +114,15 @@ public record TenantPlanner(TenantPolicy policy) {
         if (after.decision().work().isEmpty() && after.settled().isOccupied()) {
             missing.add("no tenant holds namespace " + stored.name());
         }
-        if (TenancyKinds.OF_ADMISSION.stream()
-                .map(stored.snapshot()::completeness)
-                .allMatch(Completeness.COMPLETE::equals)) {
-            missing.addAll(new AdmissionDependencies(stored.snapshot(), policy).missing());
-        }
+        missing.addAll(unguarded(stored.snapshot()));
         return missing;
+    }
+
+    /** Policies are not known of a folder, and are then not missed. */
+    private List<String> unguarded(Snapshot snapshot) {
+        return TenancyKinds.OF_ADMISSION.stream().map(snapshot::completeness).allMatch(Completeness.COMPLETE::equals)
+                ? new AdmissionDependencies(snapshot, policy).missing()
+                : List.of();
     }
 
     private static List<TenantPlan.Difference> differences(StoredBoundary before, StoredBoundary after) {

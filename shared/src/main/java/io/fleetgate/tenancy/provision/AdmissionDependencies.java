@@ -28,24 +28,21 @@ public record AdmissionDependencies(Snapshot snapshot, TenantPolicy policy) {
     private static final String PROVISIONER = "fleetgate-tenant-provisioner";
     private static final String TARGETING = "fleetgate-tenant-targeting";
 
-    /** The policies and their bindings. */
-    public static final Set<String> NAMES = Set.of(DELEGATE, CLEANUP, CLEANUP + "-trusted", PROVISIONER, TARGETING);
+    private static final String MARKER = "fleetgate-tenant-marker";
+
+    /** The names of the policies. */
+    public static final Set<String> POLICIES = Set.of(DELEGATE, CLEANUP, PROVISIONER, TARGETING, MARKER);
 
     /** What is missing, a phrase each. */
     public List<String> missing() {
         return Stream.of(
                         ofDelegate(DELEGATE),
-                        ofDelegate(CLEANUP).or(() -> ofBinding(CLEANUP + "-trusted", CLEANUP)),
+                        ofDelegate(CLEANUP).or(this::ofTrustedCleanups),
+                        ofDelegate(MARKER),
                         ofPolicy(PROVISIONER),
                         ofPolicy(TARGETING).filter(_ -> !isWebhookAsked()))
                 .flatMap(Optional::stream)
                 .toList();
-    }
-
-    /** What is missing, and what to do. */
-    public static String sentence(List<String> missing) {
-        return "nothing is written while " + String.join(", and ", missing)
-                + "; have Fleetgate's admission policies for tenants applied";
     }
 
     private Optional<String> ofDelegate(String name) {
@@ -64,17 +61,28 @@ public record AdmissionDependencies(Snapshot snapshot, TenantPolicy policy) {
                         name,
                         spec -> failsClosed(spec) && !spec.path("validations").isEmpty(),
                         "does not validate with failurePolicy Fail")
-                .or(() -> ofBinding(name, name));
+                .or(() -> flaw(
+                        TenancyKinds.POLICY_BINDING,
+                        name,
+                        spec -> denies(spec, name, ""),
+                        "does not Deny by that policy everywhere"));
     }
 
-    private Optional<String> ofBinding(String name, String policyName) {
-        return flaw(
-                TenancyKinds.POLICY_BINDING,
-                name,
-                spec -> spec.path("policyName").asText().equals(policyName)
-                        && has(spec.path("validationActions"), "Deny")
-                        && spec.path("matchResources").valueStream().allMatch(JsonNode::isEmpty),
-                "does not Deny by that policy everywhere");
+    /** A binding shows its policy the tenants of one namespace. */
+    private Optional<String> ofTrustedCleanups() {
+        return policy.trusted().stream()
+                .sorted()
+                .filter(namespace -> snapshot.list(TenancyKinds.POLICY_BINDING).stream()
+                        .noneMatch(binding -> denies(binding.spec(), CLEANUP, namespace)))
+                .findFirst()
+                .map(namespace -> "no binding of " + CLEANUP + " has paramRef.namespace " + namespace);
+    }
+
+    private static boolean denies(JsonNode binding, String policyName, String paramNamespace) {
+        return binding.path("policyName").asText().equals(policyName)
+                && binding.at("/paramRef/namespace").asText().equals(paramNamespace)
+                && has(binding.path("validationActions"), "Deny")
+                && binding.path("matchResources").valueStream().allMatch(JsonNode::isEmpty);
     }
 
     private Optional<String> flaw(Kind<JsonNode> kind, String name, Predicate<JsonNode> isRight, String otherwise) {

@@ -8,8 +8,12 @@ import io.fleetgate.text.FirstFew;
 import java.util.List;
 import java.util.Map;
 
-/** How a claim stands: its condition {@code Provisioned}. */
-public record ClaimState(Cause cause, String message) {
+/**
+ * How a claim stands: its condition {@code Provisioned}.
+ *
+ * @param fix empty where there is nothing to do, or the statement says it
+ */
+public record ClaimState(Cause cause, String statement, String fix) {
 
     /** The reasons of the condition; their wire names are API. */
     public enum Cause {
@@ -41,12 +45,18 @@ public record ClaimState(Cause cause, String message) {
         }
 
         /** The state with this reason. */
-        public ClaimState because(String message) {
-            return new ClaimState(this, message);
+        public ClaimState because(String statement) {
+            return because(statement, "");
+        }
+
+        /** The same with what to do. */
+        public ClaimState because(String statement, String fix) {
+            return new ClaimState(this, statement, fix);
         }
     }
 
-    static final ClaimState RELEASED = Cause.RELEASED.because("is deleted, and holds no namespace any more");
+    /** Of a claim that is let go. */
+    public static final ClaimState RELEASED = Cause.RELEASED.because("is deleted, and holds no namespace any more");
 
     /** Of a claim in which admission finds these problems, at least one; the first gives the reason. */
     static ClaimState refused(List<Problem> problems) {
@@ -57,8 +67,15 @@ public record ClaimState(Cause cause, String message) {
 
     /** Of a claim that waits for an object to go. */
     static ClaimState waitingFor(FleetObject<?> terminating) {
-        return Cause.OBJECT_TERMINATING.because(ObjectId.of(terminating) + " is being deleted, and held by finalizer "
-                + FirstFew.of(terminating.metadata().finalizers()) + "; have that removed");
+        return Cause.OBJECT_TERMINATING.because(
+                ObjectId.of(terminating) + " is being deleted, and held by finalizer "
+                        + FirstFew.of(terminating.metadata().finalizers()),
+                "have that removed");
+    }
+
+    /** The message of the condition. */
+    public String message() {
+        return fix.isEmpty() ? statement : statement + "; " + fix;
     }
 
     public boolean isProvisioned() {

@@ -31,8 +31,20 @@ public record Provisioning(Optional<Work> work, List<Ruling> others) {
                 holder.map(claim -> work(claim, stored, unguarded)),
                 claims.all().stream()
                         .filter(claim -> !holder.equals(Optional.of(claim)))
-                        .map(claim -> other(claim, holder))
+                        .map(claim -> other(claim, holder.or(claims::lapsed)))
                         .toList());
+    }
+
+    /**
+     * The work for a tenant that is gone although it had the finalizer, as if it were still being deleted; empty where another claim
+     * answers for the namespace.
+     */
+    public static Optional<Work> ofVanished(
+            FleetObject<?> tenant, StoredBoundary stored, TenantPolicy policy, List<String> unguarded) {
+        return of(stored, policy, unguarded).work().isPresent()
+                ? Optional.empty()
+                : of(new StoredBoundary(stored.snapshot().with(tenant.terminating()), stored.name()), policy, unguarded)
+                        .work();
     }
 
     /** Of every claim, the holder first. */
@@ -51,7 +63,9 @@ public record Provisioning(Optional<Work> work, List<Ruling> others) {
         }
         boolean isCleanup = isLeaving && !stored.isOccupied();
         if (!unguarded.isEmpty() && !(isCleanup && stored.isEmpty())) {
-            ClaimState state = Cause.ADMISSION_NOT_READY.because(AdmissionDependencies.sentence(unguarded));
+            ClaimState state = Cause.ADMISSION_NOT_READY.because(
+                    "nothing is written while " + String.join(", and ", unguarded),
+                    "have Fleetgate's admission policies for tenants applied");
             return new Work(new Ruling(holder, state, holder.hasFinalizer() || !stored.isEmpty()), List.of());
         }
         return isCleanup ? Cleanup.of(holder, stored) : new Upkeep(holder, stored).work();
@@ -65,7 +79,8 @@ public record Provisioning(Optional<Work> work, List<Ruling> others) {
         return stored.namespace()
                 .filter(FleetObject::isTerminating)
                 .map(_ -> Cause.NAMESPACE_TERMINATING.because(
-                        "namespace " + stored.name() + " is being deleted; nothing is written into it"));
+                        "namespace " + stored.name() + " is being deleted, and nothing is written into it",
+                        "delete the tenant too"));
     }
 
     /** One that is not authorized keeps a finalizer that it has: the mistake may be the installation's, and be taken back. */

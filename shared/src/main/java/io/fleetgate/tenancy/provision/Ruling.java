@@ -58,7 +58,7 @@ public record Ruling(Claim claim, ClaimState state, boolean isHeld) {
         if (!state.isProvisioned()) {
             status.put("lastError", condition.message());
         }
-        if (isHeld && claim.isAuthorized()) {
+        if (isHeld && (claim.isAuthorized() || claim.hasLapsed())) {
             status.put("provisionedNamespace", claim.namespace());
         }
         Set<String> differing = new TreeSet<>(Set.of("provisioned", "lastError", "provisionedNamespace"));

@@ -45,14 +45,16 @@ final class Upkeep {
         if (!problems.isEmpty() && stored.isEmpty()) {
             return Work.waiting(holder, obstacle.orElseThrow());
         }
-        boolean grants = obstacle.isEmpty() || stored.ours(Piece.MARKER).isPresent();
+        boolean grants = obstacle.isEmpty()
+                || stored.find(Piece.MARKER).filter(StoredBoundary::hasOurLabel).isPresent();
         List<Piece> pieces =
                 Stream.of(Piece.values()).filter(piece -> !isInvalid(piece)).toList();
         List<BoundaryStep> steps = new ArrayList<>(label().stream().toList());
         pieces.reversed().forEach(piece -> removal(piece).ifPresent(steps::add));
         pieces.stream()
-                .filter(piece ->
-                        grants || piece.isCeiling() || stored.ours(piece).isPresent())
+                .filter(piece -> grants
+                        || piece.isCeiling()
+                        || (piece != Piece.MARKER && stored.ours(piece).isPresent()))
                 .forEach(piece -> write(piece).ifPresent(steps::add));
         return new Work(new Ruling(holder, obstacle.orElseGet(this::provisioned), true), steps);
     }
@@ -70,12 +72,11 @@ final class Upkeep {
         if (!problems.isEmpty()) {
             return Optional.of(ClaimState.refused(problems));
         }
-        Set<Piece> pieces = wanted.pieces().keySet();
-        return pieces.stream()
+        return wanted.pieces().keySet().stream()
                 .filter(this::isForeign)
                 .findFirst()
                 .map(this::nameTaken)
-                .or(() -> pieces.stream()
+                .or(() -> Stream.of(Piece.values())
                         .flatMap(piece -> stored.ours(piece).stream())
                         .filter(FleetObject::isTerminating)
                         .findFirst()
@@ -83,17 +84,20 @@ final class Upkeep {
     }
 
     private ClaimState nameTaken(Piece piece) {
-        return Cause.NAME_TAKEN.because(piece.in(stored.name())
-                + " is somebody else's, and is left alone; delete it, or hand it over to be overwritten: kubectl label "
-                + piece.kind().name().toLowerCase(Locale.ROOT) + " " + piece.objectName() + " --namespace "
-                + stored.name() + " --overwrite "
-                + Boundary.MANAGED_BY + "=" + Boundary.OPERATOR);
+        return Cause.NAME_TAKEN.because(
+                piece.in(stored.name()) + " is somebody else's, and is left alone",
+                "delete it, or hand it over to be overwritten: kubectl label "
+                        + piece.kind().name().toLowerCase(Locale.ROOT) + " " + piece.objectName() + " --namespace "
+                        + stored.name() + " --overwrite "
+                        + Boundary.MANAGED_BY + "=" + Boundary.OPERATOR);
     }
 
     private ClaimState provisioned() {
         return holder.tenant().isTerminating()
-                ? Cause.DELETION_BLOCKED.because("the boundary is kept for "
-                        + FirstFew.of(stored.occupants().stream().map(ObjectId::of)) + "; delete these first")
+                ? Cause.DELETION_BLOCKED.because(
+                        "the boundary is kept for "
+                                + FirstFew.of(stored.occupants().stream().map(ObjectId::of)),
+                        "delete these first")
                 : Cause.PROVISIONED.because("namespace " + stored.name() + " is handed over");
     }
 
@@ -109,7 +113,7 @@ final class Upkeep {
                 .map(BoundaryStep.Delete::new);
     }
 
-    /** A Role of somebody else is never bound. */
+    /** No binding is made for a Role of somebody else. */
     private Optional<BoundaryStep> write(Piece piece) {
         ObjectNode document = wanted.pieces().get(piece);
         if (document == null
@@ -145,6 +149,6 @@ final class Upkeep {
         return piece.isCeiling()
                 && problems.stream()
                         .anyMatch(problem -> problem.path().startsWith(field)
-                                || problem.path().equals(Targeting.PATH));
+                                || Set.of("spec", Targeting.PATH).contains(problem.path()));
     }
 }

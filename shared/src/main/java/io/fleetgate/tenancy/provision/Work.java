@@ -3,6 +3,7 @@ package io.fleetgate.tenancy.provision;
 import io.fleetgate.tenancy.boundary.Piece;
 import io.fleetgate.tenancy.claim.Claim;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What is done for the holder of a namespace. It gets its finalizer before the first step, and loses it after the last.
@@ -17,8 +18,8 @@ public record Work(Ruling ruling, List<BoundaryStep> steps) {
     }
 
     /**
-     * Whether a step is taken although an earlier one has failed. Nothing more is granted then, and a cleanup stops; but what restricts,
-     * and what takes rights back, does not wait for a mistake elsewhere.
+     * Whether a step is taken although an earlier one has failed. No Role or binding is made then, and a cleanup stops; but
+     * ceilings, and what stands already, do not wait for a mistake elsewhere.
      */
     public boolean survivesFailure(BoundaryStep step) {
         return ruling.isHeld()
@@ -28,5 +29,16 @@ public record Work(Ruling ruling, List<BoundaryStep> steps) {
                     case BoundaryStep.Create create -> create.piece().isCeiling();
                     case BoundaryStep.Label _, BoundaryStep.Replace _, BoundaryStep.ConfirmAbsent _ -> false;
                 };
+    }
+
+    /**
+     * Whether a step undoes what somebody else did, and does not follow a new spec.
+     *
+     * @param isStillWanted whether a piece is wanted as it was when the boundary was last right, which the spec does not say of allowlists
+     */
+    public boolean isRepair(BoundaryStep step, Predicate<Piece> isStillWanted) {
+        return ruling.wasProvisioned()
+                && (step instanceof BoundaryStep.Label
+                        || step.written().filter(isStillWanted).isPresent());
     }
 }
