@@ -13,15 +13,20 @@ public record CertificateAuthority(X509Certificate certificate, PrivateKey key) 
 
     /** A new self-signed EC P-256 CA, valid for ten years, that may issue end-entity certificates only. */
     public static CertificateAuthority issue(Instant now) {
+        return issue(KeyType.EC, now);
+    }
+
+    /** The same with another type of key. */
+    public static CertificateAuthority issue(KeyType type, Instant now) {
         Issuance issuance = new Issuance();
-        KeyPair keys = issuance.keys();
+        KeyPair keys = issuance.keys(type);
         return new CertificateAuthority(issuance.authority(keys, now, LIFETIME), keys.getPrivate());
     }
 
-    /** A new EC P-256 serving certificate for the names and for loopback, valid for a year, with a key of its own. */
+    /** A new serving certificate for the names and for loopback, valid for a year, with a key of its own, of the CA's type. */
     public ServingCertificate issueServing(SubjectAltNames names, Instant now) {
         Issuance issuance = new Issuance();
-        KeyPair keys = issuance.keys();
+        KeyPair keys = issuance.keys(KeyType.RSA.isOf(key) ? KeyType.RSA : KeyType.EC);
         SubjectAltNames all = names.and(SubjectAltNames.loopback());
         X509Certificate leaf = issuance.serving(this, keys.getPublic(), all, now, ServingCertificate.LIFETIME);
         return new ServingCertificate(List.of(leaf), keys.getPrivate());

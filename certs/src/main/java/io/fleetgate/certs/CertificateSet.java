@@ -5,6 +5,7 @@ import io.fleetgate.certs.pem.PemPrivateKeys;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +30,18 @@ public record CertificateSet(Map<CertificateFile, String> contents) {
                 CertificateFile.CA_CERTIFICATE, PemCertificates.write(List.of(authority.certificate())),
                 CertificateFile.KEY, PemPrivateKeys.write(serving.key()),
                 CertificateFile.CERTIFICATE, PemCertificates.write(serving.chain())));
+    }
+
+    /** Empty where the file is absent. */
+    public String text(CertificateFile file) {
+        return contents.getOrDefault(file, "");
+    }
+
+    /** The same with another text for one file. */
+    public CertificateSet with(CertificateFile file, String text) {
+        Map<CertificateFile, String> changed = new HashMap<>(contents);
+        changed.put(file, text);
+        return new CertificateSet(changed);
     }
 
     public boolean isEmpty() {

@@ -11,6 +11,7 @@ import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.RSAKeyGenParameterSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,13 +44,18 @@ final class Issuance {
 
     private final SecureRandom random = new SecureRandom();
 
-    KeyPair keys() {
+    KeyPair keys(KeyType type) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(new ECGenParameterSpec("secp256r1"), random);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(type.name());
+            generator.initialize(
+                    switch (type) {
+                        case EC -> new ECGenParameterSpec("secp256r1");
+                        case RSA -> new RSAKeyGenParameterSpec(2048, RSAKeyGenParameterSpec.F4);
+                    },
+                    random);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime cannot make P-256 keys", e);
+            throw new IllegalStateException("this Java runtime cannot make " + type + " keys", e);
         }
     }
 

@@ -46,6 +46,19 @@ public final class CertificateDirectory {
         };
     }
 
+    /**
+     * What is in the folder now, unchecked; nothing where there is no folder.
+     *
+     * @throws CertificatesException if something is there and cannot be read
+     */
+    public CertificateSet read() {
+        try {
+            return new CertificateFolder(directory).read();
+        } catch (IOException e) {
+            throw new CertificatesException(sentence(e), e);
+        }
+    }
+
     private CertificateSet readOrIssue(CertificateFolder folder, SubjectAltNames names, Instant now)
             throws IOException {
         folder.create();
