@@ -2,7 +2,7 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help demo serve test crash-points gotest fuzz e2e preview-deed bench crds access dist format lint verify clean jdk go
+.PHONY: help demo serve test crash-points gotest fuzz e2e preview-deed rotation-soak bench crds access dist format lint verify clean jdk go
 
 export JAVA_HOME := $(shell deploy/launcher/find-jdk javac 2>/dev/null)
 MAVEN_OPTS ?= --sun-misc-unsafe-memory-access=allow
@@ -10,7 +10,7 @@ export MAVEN_OPTS
 MVN := mvn -B -ntp
 
 help: ## Show this list
-	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-12s %s\n", $$1, $$2}' Makefile
+	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-13s %s\n", $$1, $$2}' Makefile
 
 demo: dist ## Preview a change of an example fleet with curl; stops what it started
 	@docs/examples/demo
@@ -43,6 +43,10 @@ preview-deed: SEED ?= 1
 preview-deed: go dist ## COUNT random change sets from SEED: does the operator do what dry-run said? (needs Go)
 	e2e/controlplane/build >/dev/null
 	$(MVN) -q integration-test -Ppreview-deed -pl e2e -am -DskipTests -Ddeed.count=$(COUNT) -Ddeed.seed=$(SEED)
+
+rotation-soak: go dist ## A minute of certificate rotations under load: does any call fail? (needs Go)
+	e2e/controlplane/build >/dev/null
+	$(MVN) -q integration-test -Protation-soak -pl e2e -am -DskipTests
 
 bench: go dist ## Beside a no-op webhook in Go (needs Go), and decisions against their budgets
 	$(MVN) -q package -DskipTests -pl bench -am

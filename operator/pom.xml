@@ -177,6 +177,7 @@
                     <argument>${project.basedir}/../deploy/kubernetes/operator-access.yaml</argument>
                     <argument>${project.basedir}/../deploy/kubernetes/operator-registry-credentials.yaml</argument>
                     <argument>${project.basedir}/../deploy/kubernetes/tenants/roles.yaml</argument>
+                    <argument>${project.basedir}/../deploy/kubernetes/operator-certificates.yaml</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -68,4 +68,9 @@ final class ConfigControllers implements ControllerGroup {
         registrar.close();
         configs.close();
     }
+
+    /** A registration has changed, and perhaps the {@code caBundle} that is copied from it. */
+    void registerAnew() {
+        registrar.wake();
+    }
 }

@@ -6,6 +6,7 @@ import io.fleetgate.certs.directory.CertificateDirectory;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.config.PodNamespace;
 import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.operator.certificate.CertificateKeeper;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.LeaseConfig;
 import io.fleetgate.operator.config.OperatorConfig;
@@ -26,6 +27,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The parts of the process and how they hang together. */
@@ -107,9 +109,23 @@ final class Operator implements AutoCloseable {
                 new StepLog().and(events),
                 registry);
         fleet.send(events);
-        return config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
-                ? List.of(fleet, new ConfigControllers(config, fleet.gateway(), events, registry))
-                : List.of(fleet);
+        Optional<ConfigControllers> configs =
+                config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
+                        ? Optional.of(new ConfigControllers(config, fleet.gateway(), events, registry))
+                        : Optional.empty();
+        String namespace = PodNamespace.in(PodNamespace.FILE);
+        Optional<CertificateKeeper> certificates = config.certificates()
+                .map(settings -> new CertificateKeeper(
+                        ClusterClient.create(config.kubeconfig()),
+                        ReadTimes.within(config.staleAfter()),
+                        fleet.gateway(),
+                        namespace,
+                        settings,
+                        () -> configs.ifPresent(ConfigControllers::registerAnew),
+                        registry));
+        return Stream.of(Optional.of(fleet), configs, certificates)
+                .<ControllerGroup>flatMap(Optional::stream)
+                .toList();
     }
 
     private List<String> missing() {

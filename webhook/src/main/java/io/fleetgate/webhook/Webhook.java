@@ -4,8 +4,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.solar.SolarKinds;
-import io.fleetgate.certs.TlsMaterial;
-import io.fleetgate.certs.directory.CertificateDirectory;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.cluster.informer.Interest;
@@ -49,6 +47,7 @@ import io.fleetgate.webhook.http.WebServer;
 import io.fleetgate.webhook.http.WithheldRoutes;
 import io.fleetgate.webhook.http.WorkPool;
 import io.fleetgate.webhook.metrics.AdmissionMetrics;
+import io.fleetgate.webhook.metrics.CertificateMetrics;
 import io.fleetgate.webhook.metrics.Metrics;
 import io.fleetgate.webhook.metrics.PlanMetrics;
 import io.fleetgate.webhook.metrics.StoreMetrics;
@@ -56,6 +55,7 @@ import io.fleetgate.webhook.rules.DefaultRules;
 import io.fleetgate.webhook.rules.RuleSource;
 import io.fleetgate.webhook.rules.RulesConfigMap;
 import io.fleetgate.webhook.rules.RulesFile;
+import io.fleetgate.webhook.tls.ServedCertificates;
 import io.fleetgate.webhook.validate.FleetJudge;
 import io.fleetgate.webhook.validate.Judge;
 import io.fleetgate.webhook.validate.ValidateHandler;
@@ -67,11 +67,9 @@ import io.fleetgate.webhook.watched.WatchedJudges;
 import io.javalin.config.RoutesConfig;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -100,6 +98,7 @@ final class Webhook implements AutoCloseable {
 
     private final Deadlines deadlines = new Deadlines();
     private final WorkPool planThreads = new WorkPool("plan-", PLANS_AT_ONCE, PLANS_WAITING);
+    private final ServedCertificates tls;
     private final Feed feed;
     private final RuleSource rules;
     private final WatchedFeed watched;
@@ -108,7 +107,14 @@ final class Webhook implements AutoCloseable {
     private final Optional<WebServer> management;
 
     /** The webhook over a feed and a source of rules, which it closes in the end; nothing listens yet. */
-    Webhook(WebhookConfig config, TlsMaterial tls, Feed feed, WatchedFeed watched, RuleSource rules, Judge judge) {
+    Webhook(
+            WebhookConfig config,
+            ServedCertificates tls,
+            Feed feed,
+            WatchedFeed watched,
+            RuleSource rules,
+            Judge judge) {
+        this.tls = tls;
         this.feed = feed;
         this.watched = watched;
         this.judges = new WatchedJudges(watched, config.scope(), haproxy(config.haproxy()));
@@ -117,6 +123,7 @@ final class Webhook implements AutoCloseable {
         HealthRoutes health = new HealthRoutes(this::missing, this::notices);
         Metrics metrics = new Metrics();
         StoreMetrics.addTo(metrics, feed, config.tenants().tenancy() instanceof Tenancy.Multi ? KINDS : FLEET);
+        CertificateMetrics.addTo(metrics, tls);
         ValidateHandler validate = new ValidateHandler(
                 kinds,
                 feed::snapshot,
@@ -132,16 +139,16 @@ final class Webhook implements AutoCloseable {
                         .andThen(new ExplainRoutes(
                                 feed::snapshot, config.rollout(), planThreads, config.dryRunTimeout()))
                 : health.andThen(new WithheldRoutes());
-        char[] password = UUID.randomUUID().toString().toCharArray();
-        this.https = WebServer.https(
-                config.listen(), tls.keyStore(password), password, validate, routes, deadlines, config.dryRunTimeout());
+
+        this.https =
+                WebServer.https(config.listen(), tls.listener(), validate, routes, deadlines, config.dryRunTimeout());
         this.management =
                 config.managementListen().map(address -> WebServer.plain(address, health.andThen(metrics), deadlines));
     }
 
     /** The webhook with the published rules, over the store that the configuration names. */
     static Webhook of(WebhookConfig config) {
-        TlsMaterial tls = certificates(config);
+        ServedCertificates tls = new ServedCertificates(config.certificates());
         RuleSource rules = rules(config);
         Judge judge = new FleetJudge(() -> rules.current().with(config.tenants()), config.rollout());
         return switch (config.store()) {
@@ -198,11 +205,14 @@ final class Webhook implements AutoCloseable {
                 .map(WebServer::start)
                 .ifPresent(address ->
                         LOG.atInfo().addKeyValue("address", address).log("listening for health and metrics"));
-        return https.start();
+        ListenAddress address = https.start();
+        tls.follow();
+        return address;
     }
 
     /** Waits until every kind and the rules have been read once; before that, answers are "could not decide". */
     void awaitReady() throws InterruptedException {
+        tls.awaitFirst();
         feed.awaitComplete();
         rules.awaitKnown();
         watched.awaitStarted();
@@ -211,6 +221,7 @@ final class Webhook implements AutoCloseable {
     /** Answers what is in flight, then ends. */
     @Override
     public void close() {
+        tls.close();
         https.stop();
         management.ifPresent(WebServer::stop);
         feed.close();
@@ -242,13 +253,13 @@ final class Webhook implements AutoCloseable {
     }
 
     private List<String> notices() {
-        return Stream.of(feed.notices(), rules.notices(), watched.notices())
+        return Stream.of(tls.notices(), feed.notices(), rules.notices(), watched.notices())
                 .flatMap(List::stream)
                 .toList();
     }
 
     private List<String> missing() {
-        return Stream.of(feed.missing(), rules.missing(), watched.missing())
+        return Stream.of(tls.missing(), feed.missing(), rules.missing(), watched.missing())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -274,10 +285,5 @@ final class Webhook implements AutoCloseable {
                         CONFIG_MAP_CHECK,
                         config.staleAfter());
         };
-    }
-
-    /** The certificates that the configuration names, issued where there are none yet. */
-    static TlsMaterial certificates(WebhookConfig config) {
-        return new CertificateDirectory(config.certDir()).loadOrIssue(config.serverNames(), Instant.now());
     }
 }

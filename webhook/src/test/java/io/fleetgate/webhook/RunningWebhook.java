@@ -12,6 +12,7 @@ import io.fleetgate.store.Snapshot;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.rules.DefaultRules;
+import io.fleetgate.webhook.tls.ServedCertificates;
 import io.fleetgate.webhook.validate.Judge;
 import io.fleetgate.webhook.watched.GivenWatchedFeed;
 import java.io.IOException;
@@ -69,7 +70,7 @@ final class RunningWebhook implements AutoCloseable {
         return new RunningWebhook(
                 new Webhook(
                         config,
-                        Webhook.certificates(config),
+                        new ServedCertificates(config.certificates()),
                         feed,
                         GivenWatchedFeed.of(List.of(), List.of(), config.scope()),
                         new DefaultRules(),

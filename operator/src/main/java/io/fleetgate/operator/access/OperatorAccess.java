@@ -3,6 +3,7 @@ package io.fleetgate.operator.access;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.Kind;
+import io.fleetgate.operator.config.CertificateSettings;
 import io.fleetgate.reconcile.StepType;
 import io.fleetgate.registration.RegistrationDocument;
 import io.fleetgate.tenancy.Tenancy;
@@ -105,6 +106,42 @@ public final class OperatorAccess {
                 List.of("secrets"),
                 List.of(),
                 List.of("get")));
+    }
+
+    /** In its own namespace, if it keeps the webhook's certificates. */
+    public static List<AccessRule> toCertificates() {
+        return List.of(
+                new AccessRule(
+                        "The CA and the serving certificate.",
+                        "",
+                        List.of("secrets"),
+                        List.of(CertificateSettings.SECRET),
+                        List.of("get", "create", "patch")),
+                new AccessRule(
+                        "Who has to serve a new one before the old CA goes.",
+                        "discovery.k8s.io",
+                        List.of("endpointslices"),
+                        List.of(),
+                        List.of("list")));
+    }
+
+    /** In the cluster, if it does. */
+    public static List<AccessRule> toBundles() {
+        String group = RegistrationDocument.KIND.groupKind().group();
+        List<String> registrations = List.of(RegistrationDocument.KIND.plural());
+        return List.of(
+                new AccessRule(
+                        "A caBundle that somebody overwrites is noticed at once,",
+                        group,
+                        registrations,
+                        List.of(),
+                        List.of("list", "watch")),
+                new AccessRule(
+                        "and written anew.",
+                        group,
+                        registrations,
+                        CertificateSettings.REGISTRATIONS,
+                        List.of("patch")));
     }
 
     /** Whether there are steps that need it; an event is told by one too. */

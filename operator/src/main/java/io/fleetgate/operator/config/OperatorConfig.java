@@ -45,6 +45,7 @@ public record OperatorConfig(
         Duration resync,
         RolloutPolicy rollout,
         Optional<TokenServers> tokenServers,
+        Optional<CertificateSettings> certificates,
         boolean logsAsJson) {
 
     private static final Setting LISTEN = new Setting(
@@ -78,6 +79,7 @@ public record OperatorConfig(
                     WriteSettings.ALL,
                     List.of(RESYNC, FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
                     TagSettings.ALL,
+                    CertificateSettings.SETTINGS,
                     List.of(LOG_FORMAT))
             .flatMap(List::stream)
             .toList();
@@ -96,6 +98,7 @@ public record OperatorConfig(
         Duration resync = values.duration("resync");
         RolloutPolicy rollout = FleetSettings.rollout(values);
         Optional<TokenServers> tokenServers = TagSettings.tokenServers(values);
+        Optional<CertificateSettings> certificates = CertificateSettings.of(values, scope);
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         return values.check(() -> new OperatorConfig(
                 listen,
@@ -111,6 +114,7 @@ public record OperatorConfig(
                 resync,
                 rollout,
                 tokenServers,
+                certificates,
                 logsAsJson));
     }
 }

@@ -93,6 +93,11 @@ public final class Registrar implements LeadershipListener, AutoCloseable {
         }
     }
 
+    /** A registration has changed. */
+    public void wake() {
+        news.release();
+    }
+
     /** What keeps changes of watched objects from being judged, a sentence each. */
     public List<String> notices() {
         return notices;

@@ -46,6 +46,18 @@ final class AccessFile {
         Files.writeString(Path.of(arguments[0]), generate());
         Files.writeString(Path.of(arguments[1]), generateOptional());
         Files.writeString(Path.of(arguments[2]), generateForTenants());
+        Files.writeString(Path.of(arguments[3]), generateForCertificates());
+    }
+
+    /** What the code says of keeping the webhook's certificates. */
+    static String generateForCertificates() {
+        return """
+                # What the operator needs besides with --webhook-certs=self.
+                # Generated from io.fleetgate.operator.access, not edited by hand. After a change there:
+                #   %s
+                """.formatted(COMMAND)
+                + boundRole("Role", NAME + "-certificates", AT_HOME, OperatorAccess.toCertificates(), NAME)
+                + boundRole("ClusterRole", NAME + "-certificates", "", OperatorAccess.toBundles(), NAME);
     }
 
     /** What the code says of the provisioner, its delegate, and what else tenants take. */

@@ -26,10 +26,11 @@ class AccessFileTest {
     }
 
     @Test
-    void whatTenantsTakeIsShippedAsTheCodeAsksForIt() throws IOException {
+    void whatTenantsAndCertificatesTakeIsShippedAsTheCodeAsksForIt() throws IOException {
         assertThat(Files.readString(FILE.resolveSibling("tenants/roles.yaml")))
                 .as("review what has changed and run `%s`", AccessFile.COMMAND)
                 .isEqualTo(AccessFile.generateForTenants());
+        assertThat(FILE.resolveSibling("operator-certificates.yaml")).hasContent(AccessFile.generateForCertificates());
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.fleetgate.webhook.config;
 
-import io.fleetgate.certs.SubjectAltNames;
 import io.fleetgate.cluster.config.FleetSettings;
 import io.fleetgate.cluster.config.ScopeSettings;
 import io.fleetgate.cluster.config.TenancySettings;
@@ -21,7 +20,6 @@ import java.util.Optional;
  * The settings of the webhook process.
  *
  * @param managementListen where health is served over plain HTTP besides HTTPS; empty for nowhere
- * @param serverNames the names, loopback among them, that a certificate issued by this process is for
  * @param kubeconfig empty for the usual chain: KUBECONFIG, the ServiceAccount of the pod, the home folder
  * @param staleAfter how long a kind may not be known to be up to date before no decision is based on it
  * @param decisionTimeout the longest time for one answer; the caller's own time-out may shorten it
@@ -32,8 +30,7 @@ import java.util.Optional;
 public record WebhookConfig(
         ListenAddress listen,
         StoreLocation store,
-        Path certDir,
-        SubjectAltNames serverNames,
+        CertificateSource certificates,
         Optional<Path> kubeconfig,
         Optional<ListenAddress> managementListen,
         Duration staleAfter,
@@ -61,12 +58,17 @@ public record WebhookConfig(
                     "cert-dir",
                     "DIR",
                     "fleetgate-certs",
-                    "Folder with tls.crt, tls.key and ca.crt; created, and a CA and a certificate issued there, if empty."),
+                    "Folder with tls.crt, tls.key and ca.crt, which are read again when they change."),
+            new Setting(
+                    "cert-mode",
+                    "issue|mounted",
+                    "issue",
+                    "What is done if that is empty: a CA and a certificate are issued there, or they are waited for, alive and not ready."),
             new Setting(
                     "server-names",
                     "NAME,...",
                     "",
-                    "Names and IP addresses, beside loopback, for the certificate that is issued into an empty folder."),
+                    "Names and IP addresses that the certificate has to cover; unless it is mounted, loopback too."),
             FleetSettings.KUBECONFIG,
             new Setting(
                     "management-listen",
@@ -131,13 +133,12 @@ public record WebhookConfig(
         TenantPolicy tenants = TenancySettings.policy(values, scope);
         HaproxyChoice haproxy = HaproxyChoice.of(values);
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
-        SubjectAltNames serverNames = serverNames(values);
+        CertificateSource certificates = CertificateSource.of(values);
         values.oneOf("auth", List.of("none"));
         return values.check(() -> new WebhookConfig(
                 listen,
                 store,
-                Path.of(values.text("cert-dir")),
-                serverNames,
+                certificates,
                 FleetSettings.kubeconfig(values),
                 management,
                 staleAfter,
@@ -168,20 +169,6 @@ public record WebhookConfig(
         return isDefault && store instanceof StoreLocation.Cluster
                 ? Optional.of(new ListenAddress("127.0.0.1", 9443))
                 : values.optionalAddress("management-listen");
-    }
-
-    private static SubjectAltNames serverNames(SettingValues values) {
-        String text = values.text("server-names");
-        SubjectAltNames loopback = SubjectAltNames.loopback();
-        if (text.isEmpty()) {
-            return loopback;
-        }
-        try {
-            return loopback.and(SubjectAltNames.of(List.of(text.split(",", -1))));
-        } catch (IllegalArgumentException e) {
-            values.refuse("server-names", "must be names and addresses separated by commas: " + e.getMessage());
-            return loopback;
-        }
     }
 
     /** Whether what names no caller may be served: nobody but this machine reaches it. */

@@ -3,7 +3,6 @@ package io.fleetgate.webhook.http;
 import io.fleetgate.process.ListenAddress;
 import java.io.IOException;
 import java.nio.channels.UnresolvedAddressException;
-import java.security.KeyStore;
 import org.eclipse.jetty.alpn.server.ALPNServerConnectionFactory;
 import org.eclipse.jetty.http2.server.HTTP2ServerConnectionFactory;
 import org.eclipse.jetty.server.HttpConfiguration;
@@ -24,10 +23,7 @@ final class Connectors {
     private Connectors() {}
 
     static ServerConnector tls(
-            Server server, HttpConfiguration common, ListenAddress address, KeyStore keys, char[] password) {
-        SslContextFactory.Server tls = new SslContextFactory.Server();
-        tls.setKeyStore(keys);
-        tls.setKeyStorePassword(new String(password));
+            Server server, HttpConfiguration common, ListenAddress address, SslContextFactory.Server tls) {
         tls.setIncludeProtocols("TLSv1.3", "TLSv1.2");
         tls.setSniRequired(false);
 

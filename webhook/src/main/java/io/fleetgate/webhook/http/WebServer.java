@@ -4,11 +4,11 @@ import io.fleetgate.process.ListenAddress;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.config.RoutesConfig;
-import java.security.KeyStore;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.handler.GracefulHandler;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /** A Javalin server on one address; virtual threads, no banner, problem documents for every error. */
 public final class WebServer {
@@ -49,8 +49,7 @@ public final class WebServer {
      */
     public static WebServer https(
             ListenAddress address,
-            KeyStore keys,
-            char[] password,
+            SslContextFactory.Server tls,
             Handler.Wrapper front,
             Consumer<RoutesConfig> routes,
             Deadlines deadlines,
@@ -60,7 +59,7 @@ public final class WebServer {
                 config -> {
                     config.jetty.modifyServer(server -> server.insertHandler(new SlowReaders(deadlines, answerLimit)));
                     config.jetty.modifyServer(server -> server.insertHandler(front));
-                    config.jetty.addConnector((server, http) -> Connectors.tls(server, http, address, keys, password));
+                    config.jetty.addConnector((server, http) -> Connectors.tls(server, http, address, tls));
                 },
                 routes,
                 deadlines);

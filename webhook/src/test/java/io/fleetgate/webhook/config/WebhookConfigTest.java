@@ -58,7 +58,8 @@ class WebhookConfigTest {
     @Test
     void serverNamesAreAddedToThoseOfLoopback() {
         assertThat(valid(Map.of("server-names", "gate.fleet.svc,10.0.0.7"))
-                        .serverNames()
+                        .certificates()
+                        .names()
                         .dnsNames())
                 .containsExactly("localhost", "gate.fleet.svc");
     }

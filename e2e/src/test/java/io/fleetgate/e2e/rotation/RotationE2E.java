@@ -1,0 +1,163 @@
+package io.fleetgate.e2e.rotation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.e2e.installation.FleetgateProcess;
+import io.fleetgate.e2e.process.ManagedProcess;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RotationE2E {
+
+    @AutoClose
+    private static RotationPlane plane;
+
+    @BeforeAll
+    static void install() throws IOException, InterruptedException {
+        plane = new RotationPlane();
+    }
+
+    @Test
+    void noCallFailsThoughTheOperatorIsKilledAfterEachWriteOfARotation() throws Throwable {
+        withoutAFailure(() -> {
+            String slow = "--rotation-interval=2s";
+            plane.crash(slow);
+            String key = stored("ca.key");
+            String leaf = stored("tls.crt");
+            CaBundle before = plane.askForRotation();
+            for (ManagedProcess.Readiness written : List.<ManagedProcess.Readiness>of(
+                    () -> !stored("ca.key").equals(key),
+                    () -> !plane.published().equals(before),
+                    () -> !stored("tls.crt").equals(leaf),
+                    () -> CaBundle.ofField(stored("ca.crt")).certificates().size() == 1)) {
+                plane.operator().await(written);
+                plane.crash(slow);
+            }
+            plane.crash();
+            plane.awaitReplaced(before);
+        });
+    }
+
+    @Test
+    void bc022OfTwoOperatorsThatFindTheSecretDeletedOneWinsAndNoCallFails() throws Throwable {
+        try (var _ = plane.startOperator()) {
+            long position = plane.controlPlane().auditLog().length();
+
+            withoutAFailure(() -> {
+                CaBundle before = plane.published();
+                plane.person().delete(RotationPlane.SECRET);
+                plane.awaitReplaced(before);
+            });
+
+            assertThat(plane.controlPlane()
+                            .auditLog()
+                            .entriesFrom(position)
+                            .filter(entry -> entry.user().equals(FleetgateProcess.userOf(FleetgateProcess.OPERATOR))
+                                    && entry.isWrite()
+                                    && entry.code() < 300
+                                    && entry.resource().equals("secrets")))
+                    .hasSize(3);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "bm9uc2Vuc2U="})
+    void bc026ABundleThatIsEmptiedOrOverwrittenComesBack(String other) throws IOException, InterruptedException {
+        CaBundle before = plane.published();
+
+        plane.controlPlane()
+                .kubectl(
+                        "patch",
+                        "validatingwebhookconfiguration",
+                        "fleetgate",
+                        "--type=json",
+                        "--patch=[{op: replace, path: /webhooks/0/clientConfig/caBundle, value: '" + other + "'}]")
+                .output();
+
+        plane.operator().await(() -> plane.published().equals(before));
+    }
+
+    @Test
+    void aReplicaThatCannotBeReachedHoldsTheOldCaAndIsReported() throws IOException, InterruptedException {
+        ManagedProcess frozen = plane.replicas().getLast();
+        frozen.signal("STOP");
+        CaBundle before = plane.askForRotation();
+        try {
+            awaitNotice("(no handshake) to serve serial");
+
+            assertThat(plane.published().certificates()).hasSize(2).containsAll(before.certificates());
+            assertThat(plane.operator().get("/metrics").body()).contains("fleetgate_operator_rotation_stalled 1");
+        } finally {
+            frozen.signal("CONT");
+        }
+        plane.awaitReplaced(before);
+    }
+
+    @Test
+    void withoutAddressesTheEndpointsOfTheServiceAreAskedAndNoneAreNotAll() throws IOException, InterruptedException {
+        plane.crash("--webhook-replicas=");
+        CaBundle before = plane.askForRotation();
+
+        awaitNotice("waits for a replica to serve");
+
+        plane.crash();
+        plane.awaitReplaced(before);
+    }
+
+    @Test
+    void whatCertManagerInjectsIntoIsLeftToIt() throws IOException, InterruptedException {
+        plane.person()
+                .annotate(RotationPlane.REGISTRATION, "cert-manager.io/inject-ca-from", "fleetgate-system/webhook");
+
+        awaitNotice("has annotations of cert-manager");
+        String key = stored("ca.key");
+        CaBundle before = plane.askForRotation();
+        plane.crash();
+        awaitNotice("has annotations of cert-manager");
+
+        assertThat(stored("ca.key")).isEqualTo(key);
+        plane.person().patch(RotationPlane.REGISTRATION, "{metadata: {annotations: null}}");
+        plane.awaitReplaced(before);
+    }
+
+    @Test
+    void theRegistrationOfWatchedObjectsIsRotatedToo() throws IOException, InterruptedException {
+        String watched = RotationPlane.REGISTRATION + "-watched";
+        plane.person().create("apis/haproxy-haptic.org/v1alpha1/namespaces/default/haproxytemplateconfigs", """
+                {apiVersion: haproxy-haptic.org/v1alpha1, kind: HAProxyTemplateConfig, metadata: {name: judge}, spec: {watchedResources: {
+                  services: {apiVersion: v1, resources: services, indexBy: [metadata.name], enableValidationWebhook: true}}}}""");
+        plane.operator().await(() -> plane.person().finds(watched));
+
+        plane.awaitReplaced(plane.askForRotation());
+
+        plane.operator().await(() -> plane.published(watched).equals(plane.published()));
+    }
+
+    private static String stored(String file) {
+        return plane.person().get(RotationPlane.SECRET).path("data").path(file).asText();
+    }
+
+    private static void awaitNotice(String notice) throws IOException, InterruptedException {
+        plane.operator().await(() -> plane.operator().get("/readyz").body().contains(notice));
+    }
+
+    private static void withoutAFailure(Executable meanwhile) throws Throwable {
+        plane.awaitAdmission();
+        try (Repeated admissions = plane.admissions();
+                Repeated handshakes = plane.handshakes()) {
+            meanwhile.execute();
+
+            assertThat(List.of(admissions, handshakes))
+                    .allMatch(calls -> calls.tries() > 0)
+                    .flatMap(Repeated::failures)
+                    .isEmpty();
+        }
+    }
+}

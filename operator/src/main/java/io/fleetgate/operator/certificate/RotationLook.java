@@ -1,0 +1,128 @@
+package io.fleetgate.operator.certificate;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.apply.write.ObjectWrite;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.certs.CertificateSet;
+import io.fleetgate.certs.SubjectAltNames;
+import io.fleetgate.certs.rotation.Observed;
+import io.fleetgate.certs.rotation.Rotation;
+import io.fleetgate.certs.rotation.RotationStep;
+import io.fleetgate.cluster.live.ServedKind;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.operator.applier.Obstacles;
+import io.fleetgate.operator.config.CertificateSettings;
+import io.fleetgate.operator.gateway.Outcome;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.text.FirstFew;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads how the certificates stand, and takes the next step. For one thread. */
+final class RotationLook {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RotationLook.class);
+
+    private final ApiServer server;
+    private final WriteGateway gateway;
+    private final ObjectKey secretKey;
+    private final Rotation rotation;
+    private final Replicas replicas;
+    private final Duration spreading;
+    private final Runnable afterPublishing;
+    private Set<CaBundle> published = Set.of();
+    private long publishedSince = System.nanoTime();
+
+    RotationLook(
+            ApiServer server,
+            WriteGateway gateway,
+            String namespace,
+            CertificateSettings settings,
+            Runnable afterPublishing) {
+        this.afterPublishing = afterPublishing;
+        this.server = server;
+        this.gateway = gateway;
+        this.secretKey = new ObjectKey(namespace, CertificateSettings.SECRET);
+        this.rotation = new Rotation(
+                SubjectAltNames.of(List.of(CertificateSettings.SERVICE + "." + namespace + ".svc"))
+                        .and(settings.names()),
+                settings.keys());
+        this.replicas = new Replicas(server, namespace, settings.replicas());
+        this.spreading = settings.interval();
+    }
+
+    /**
+     * Returns what is waited for; empty where there is nothing to do.
+     *
+     * @throws IOException with a sentence, where the step cannot be decided or taken
+     */
+    Optional<String> step(Registrations registrations) throws IOException, InterruptedException {
+        StoredSecret secret = StoredSecret.read(server, secretKey);
+        requireNoOtherIssuer(secret.stored());
+        for (FleetObject<?> registration : registrations.all()) {
+            requireNoOtherIssuer(registration.document());
+        }
+        return switch (rotation.next(observe(secret, registrations.bundles()), Instant.now())) {
+            case RotationStep.Store(CertificateSet set, String why) -> {
+                write(secret.replacedBy(set), StoredSecret.KIND, why);
+                yield Optional.of("the next step");
+            }
+            case RotationStep.Publish(CaBundle bundle) -> {
+                for (ObjectWrite write : registrations.publishing(bundle)) {
+                    write(
+                            write,
+                            Registrations.KIND,
+                            "a caBundle of " + bundle.certificates().size());
+                }
+                afterPublishing.run();
+                yield Optional.of("the caBundle of " + FirstFew.of(registrations.without(bundle)));
+            }
+            case RotationStep.Wait(String forWhat) -> Optional.of(forWhat);
+            case RotationStep.Rest() -> Optional.empty();
+        };
+    }
+
+    private Observed observe(StoredSecret secret, List<CaBundle> bundles) {
+        if (!Set.copyOf(bundles).equals(published)) {
+            published = Set.copyOf(bundles);
+            publishedSince = System.nanoTime();
+        }
+        return new Observed(
+                secret.set(),
+                secret.isRequested(),
+                bundles,
+                System.nanoTime() - publishedSince >= spreading.toNanos(),
+                replicas::ask);
+    }
+
+    /** Two that write the same bundle would undo each other for ever. */
+    private static void requireNoOtherIssuer(JsonNode object) throws IOException {
+        if (object.at("/metadata/annotations")
+                .propertyStream()
+                .anyMatch(annotation -> annotation.getKey().startsWith("cert-manager.io/"))) {
+            throw new IOException(object.at("/metadata/name").asText()
+                    + " has annotations of cert-manager; remove them, or use --webhook-certs=cert-manager");
+        }
+    }
+
+    private void write(ObjectWrite write, ServedKind kind, String what) throws IOException, InterruptedException {
+        Outcome outcome = gateway.perform(write, kind);
+        if (outcome instanceof Outcome.Written) {
+            LOG.atInfo()
+                    .addKeyValue("object", write.address())
+                    .addKeyValue("what", what)
+                    .log("certificates written");
+        } else if (!(outcome instanceof Outcome.Conflict)) {
+            throw new IOException(write.address() + ": "
+                    + Obstacles.of(write.address(), outcome).message());
+        }
+    }
+}

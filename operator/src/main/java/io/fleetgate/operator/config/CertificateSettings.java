@@ -1,0 +1,101 @@
+package io.fleetgate.operator.config;
+
+import io.fleetgate.certs.KeyType;
+import io.fleetgate.certs.SubjectAltNames;
+import io.fleetgate.process.ListenAddress;
+import io.fleetgate.process.Setting;
+import io.fleetgate.process.SettingValues;
+import io.fleetgate.registration.RegistrationDocument;
+import io.fleetgate.tenancy.provision.AdmissionDependencies;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How the operator keeps the certificates of the webhook.
+ *
+ * @param names that they cover besides those of the Service
+ * @param replicas empty for the endpoints of the Service
+ * @param interval between two looks, and so the time that API servers have to learn a bundle
+ * @param patience after which a rotation that waits is reported
+ */
+public record CertificateSettings(
+        SubjectAltNames names, KeyType keys, List<ListenAddress> replicas, Duration interval, Duration patience) {
+
+    /** The Service of the webhook, in the operator's namespace. */
+    public static final String SERVICE = "fleetgate-webhook";
+
+    /** The Secret beside it. */
+    public static final String SECRET = SERVICE + "-tls";
+
+    /** The registrations whose {@code caBundle} is written. */
+    public static final List<String> REGISTRATIONS =
+            List.of(RegistrationDocument.INSTALLED, AdmissionDependencies.REGISTRATION);
+
+    static final List<Setting> SETTINGS = List.of(
+            new Setting(
+                    "webhook-certs",
+                    "self|cert-manager|files",
+                    "files",
+                    "Who issues the webhook's certificates and writes caBundle. Only with self does this process: into the Secret "
+                            + SECRET + "."),
+            new Setting(
+                    "webhook-names",
+                    "NAME,...",
+                    "",
+                    "Names and IP addresses that they cover besides the Service " + SERVICE + " and loopback."),
+            new Setting("webhook-key", "ec|rsa", "ec", "Their keys: P-256, or 2048 bits."),
+            new Setting(
+                    "webhook-replicas",
+                    "HOST:PORT,...",
+                    "",
+                    "Who has to serve a new certificate before the old CA goes; without it the endpoints of the Service."),
+            new Setting(
+                    "rotation-interval",
+                    "DURATION",
+                    "10s",
+                    "How often the Secret is looked at, and how long API servers are given to learn a new caBundle."),
+            new Setting(
+                    "rotation-patience",
+                    "DURATION",
+                    "10m",
+                    "How long a rotation may take before it is reported as stalled."));
+
+    /** Empty where others keep the certificates. */
+    static Optional<CertificateSettings> of(SettingValues values, Scope scope) {
+        boolean isOurs = values.oneOf("webhook-certs", List.of("self", "cert-manager", "files"))
+                .equals("self");
+        if (isOurs && scope.controllers().contains(ControllerName.TENANTS)) {
+            values.refuse(
+                    "webhook-certs", "is not for the provisioner, which touches no Secret; give it to the operator");
+        }
+        CertificateSettings settings = new CertificateSettings(
+                names(values),
+                values.oneOf("webhook-key", List.of("ec", "rsa")).equals("rsa") ? KeyType.RSA : KeyType.EC,
+                replicas(values),
+                values.duration("rotation-interval"),
+                values.duration("rotation-patience"));
+        return Optional.of(settings).filter(_ -> isOurs);
+    }
+
+    private static SubjectAltNames names(SettingValues values) {
+        try {
+            return SubjectAltNames.of(values.set("webhook-names"));
+        } catch (IllegalArgumentException e) {
+            values.refuse("webhook-names", "must be names and addresses separated by commas: " + e.getMessage());
+            return SubjectAltNames.loopback();
+        }
+    }
+
+    private static List<ListenAddress> replicas(SettingValues values) {
+        Set<String> given = values.set("webhook-replicas");
+        List<ListenAddress> replicas = given.stream()
+                .flatMap(text -> ListenAddress.parse(text).stream())
+                .toList();
+        if (replicas.size() < given.size()) {
+            values.refuse("webhook-replicas", "must be HOST:PORT, separated by commas");
+        }
+        return replicas;
+    }
+}

@@ -1,0 +1,34 @@
+package io.fleetgate.webhook.config;
+
+import io.fleetgate.certs.SubjectAltNames;
+import io.fleetgate.process.SettingValues;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Where the certificates of the listener come from.
+ *
+ * @param isMounted whether somebody else fills the folder, sooner or later; else a set is issued into it where it is empty
+ * @param names that a certificate has to cover
+ */
+public record CertificateSource(Path folder, boolean isMounted, SubjectAltNames names) {
+
+    static CertificateSource of(SettingValues values) {
+        boolean isMounted =
+                values.oneOf("cert-mode", List.of("issue", "mounted")).equals("mounted");
+        SubjectAltNames names = names(values);
+        return new CertificateSource(
+                Path.of(values.text("cert-dir")),
+                isMounted,
+                isMounted ? names : SubjectAltNames.loopback().and(names));
+    }
+
+    private static SubjectAltNames names(SettingValues values) {
+        try {
+            return SubjectAltNames.of(values.set("server-names"));
+        } catch (IllegalArgumentException e) {
+            values.refuse("server-names", "must be names and addresses separated by commas: " + e.getMessage());
+            return SubjectAltNames.loopback();
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.fleetgate.webhook;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.certs.CertificateAuthority;
+import io.fleetgate.certs.KeyType;
+import io.fleetgate.certs.ServingCertificate;
+import io.fleetgate.certs.SubjectAltNames;
+import io.fleetgate.certs.pem.PemCertificates;
+import io.fleetgate.certs.pem.PemPrivateKeys;
+import io.fleetgate.webhook.config.CertificateSource;
+import io.fleetgate.webhook.tls.ServedCertificates;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CertificateReloadIT {
+
+    private static final SubjectAltNames NAMES = SubjectAltNames.of(List.of("webhook.example.test"));
+
+    private final CertificateAuthority authority =
+            CertificateAuthority.issue(KeyType.RSA, Instant.now().minus(Duration.ofDays(500)));
+    private final CaBundle bundle = new CaBundle(List.of(authority.certificate()));
+    private final Path folder;
+
+    CertificateReloadIT(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        Files.writeString(folder.resolve("ca.crt"), bundle.pem());
+    }
+
+    @Test
+    void withoutFilesTheWebhookIssuesNothingAndServesThemOnceTheyCome() throws Exception {
+        try (RunningWebhook webhook = mounted()) {
+            assertThat(presented(webhook)).isEmpty();
+            assertThat(folder.resolve("tls.key")).doesNotExist();
+
+            X509Certificate leaf = put(authority.issueServing(NAMES, Instant.now()));
+
+            await(() -> presented(webhook).contains(leaf));
+            assertThat(webhook.get("/livez").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void aRenewedCertificateIsServedAndAnOpenConnectionGoesOn() throws Exception {
+        put(authority.issueServing(NAMES, Instant.now()));
+        try (RunningWebhook webhook = mounted();
+                SSLSocket open = webhook.connect()) {
+            open.startHandshake();
+
+            X509Certificate renewed = put(authority.issueServing(NAMES, Instant.now()));
+
+            await(() -> presented(webhook).contains(renewed));
+            open.getOutputStream().write("GET /livez HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+            assertThat(new String(open.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .endsWith("ok\n");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "does not match",
+                "is not valid any more",
+                "is not valid yet",
+                "does not cover",
+                "does not vouch",
+                "is missing"
+            })
+    void whatIsWrongIsToldAndTheOldCertificateIsKept(String said) throws Exception {
+        Instant now = Instant.now();
+        ServingCertificate old = authority.issueServing(NAMES, now);
+        put(old);
+        try (RunningWebhook webhook = mounted()) {
+            switch (said) {
+                case "does not match" ->
+                    put(new ServingCertificate(
+                            authority.issueServing(NAMES, now).chain(), old.key()));
+                case "is not valid any more" -> put(authority.issueServing(NAMES, now.minus(Duration.ofDays(400))));
+                case "is not valid yet" -> put(authority.issueServing(NAMES, now.plus(Duration.ofDays(1))));
+                case "does not cover" -> put(authority.issueServing(SubjectAltNames.loopback(), now));
+                case "does not vouch" -> put(CertificateAuthority.issue(now).issueServing(NAMES, now));
+                default -> Files.delete(folder.resolve("tls.key"));
+            }
+
+            await(() -> webhook.get("/readyz").body().contains(said));
+            assertThat(webhook.get("/readyz").statusCode()).isEqualTo(200);
+            assertThat(presented(webhook)).containsExactly(old.leaf());
+        }
+    }
+
+    @Test
+    void bc023WithoutACertificateAReplicaIsNotReady() {
+        try (ServedCertificates none =
+                new ServedCertificates(new CertificateSource(folder.resolve("absent"), true, NAMES))) {
+            assertThat(none.missing()).singleElement().asString().startsWith("there is no usable certificate");
+        }
+    }
+
+    private RunningWebhook mounted() throws Exception {
+        return RunningWebhook.allowing(folder, "cert-mode=mounted", "server-names=webhook.example.test");
+    }
+
+    private X509Certificate put(ServingCertificate serving) throws IOException {
+        Files.writeString(folder.resolve("tls.key"), PemPrivateKeys.write(serving.key()));
+        Files.writeString(folder.resolve("tls.crt"), PemCertificates.write(serving.chain()));
+        return serving.leaf();
+    }
+
+    private List<Certificate> presented(RunningWebhook webhook) throws IOException {
+        try (SSLSocket socket = (SSLSocket) bundle.clientContext()
+                .getSocketFactory()
+                .createSocket(webhook.address().host(), webhook.address().port())) {
+            return List.of(socket.getSession().getPeerCertificates());
+        } catch (SSLPeerUnverifiedException _) {
+            return List.of();
+        }
+    }
+
+    private static void await(Callable<Boolean> isSo) throws Exception {
+        Instant end = Instant.now().plusSeconds(30);
+        while (!isSo.call()) {
+            assertThat(Instant.now()).isBefore(end);
+            LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+        }
+    }
+}
