@@ -34,6 +34,11 @@ rules:
   - apiGroups: [haproxy-haptic.org]
     resources: [haproxytemplateconfigs]
     verbs: [get, list, watch]
+  # Whether the API server trusts the certificate that is served (--registration=fleetgate).
+  - apiGroups: [admissionregistration.k8s.io]
+    resources: [validatingwebhookconfigurations]
+    resourceNames: [fleetgate]
+    verbs: [list, watch]
   # For a dry-run of the applier: whether a namespace is being deleted, and whether it was handed over.
   - apiGroups: [""]
     resources: [namespaces]

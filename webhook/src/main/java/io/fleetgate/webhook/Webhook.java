@@ -55,6 +55,7 @@ import io.fleetgate.webhook.rules.DefaultRules;
 import io.fleetgate.webhook.rules.RuleSource;
 import io.fleetgate.webhook.rules.RulesConfigMap;
 import io.fleetgate.webhook.rules.RulesFile;
+import io.fleetgate.webhook.tls.Reachability;
 import io.fleetgate.webhook.tls.ServedCertificates;
 import io.fleetgate.webhook.validate.FleetJudge;
 import io.fleetgate.webhook.validate.Judge;
@@ -93,12 +94,14 @@ final class Webhook implements AutoCloseable {
     /** Two fifths of the heap; the rest is for the store, and for what is thrown away soon, which is more than is kept. */
     private static final long MEMORY_FOR_PLANS = Runtime.getRuntime().maxMemory() / 5 * 2;
 
+    private static final Duration READY_CHECK = Duration.ofMillis(200);
     private static final Duration FILE_CHECK = Duration.ofSeconds(1);
     private static final Duration CONFIG_MAP_CHECK = Duration.ofSeconds(2);
 
     private final Deadlines deadlines = new Deadlines();
     private final WorkPool planThreads = new WorkPool("plan-", PLANS_AT_ONCE, PLANS_WAITING);
     private final ServedCertificates tls;
+    private final Optional<Reachability> reachability;
     private final Feed feed;
     private final RuleSource rules;
     private final WatchedFeed watched;
@@ -115,6 +118,9 @@ final class Webhook implements AutoCloseable {
             RuleSource rules,
             Judge judge) {
         this.tls = tls;
+        this.reachability = config.registration()
+                .map(name -> new Reachability(
+                        ClusterClient.create(config.kubeconfig()), ReadTimes.within(config.staleAfter()), name, tls));
         this.feed = feed;
         this.watched = watched;
         this.judges = new WatchedJudges(watched, config.scope(), haproxy(config.haproxy()));
@@ -207,6 +213,7 @@ final class Webhook implements AutoCloseable {
                         LOG.atInfo().addKeyValue("address", address).log("listening for health and metrics"));
         ListenAddress address = https.start();
         tls.follow();
+        reachability.ifPresent(each -> each.listensOn(address));
         return address;
     }
 
@@ -216,6 +223,9 @@ final class Webhook implements AutoCloseable {
         feed.awaitComplete();
         rules.awaitKnown();
         watched.awaitStarted();
+        while (reachability.flatMap(Reachability::missing).isPresent()) {
+            Thread.sleep(READY_CHECK);
+        }
     }
 
     /** Answers what is in flight, then ends. */
@@ -224,6 +234,7 @@ final class Webhook implements AutoCloseable {
         tls.close();
         https.stop();
         management.ifPresent(WebServer::stop);
+        reachability.ifPresent(Reachability::close);
         feed.close();
         watched.close();
         judges.close();
@@ -259,9 +270,12 @@ final class Webhook implements AutoCloseable {
     }
 
     private List<String> missing() {
-        return Stream.of(tls.missing(), feed.missing(), rules.missing(), watched.missing())
+        List<String> parts = Stream.of(tls.missing(), feed.missing(), rules.missing(), watched.missing())
                 .flatMap(List::stream)
                 .toList();
+        return parts.isEmpty()
+                ? reachability.flatMap(Reachability::missing).stream().toList()
+                : parts;
     }
 
     private static Haproxy haproxy(HaproxyChoice choice) {

@@ -10,6 +10,7 @@ import io.fleetgate.certs.SubjectAltNames;
 import io.fleetgate.certs.pem.PemCertificates;
 import io.fleetgate.certs.pem.PemPrivateKeys;
 import io.fleetgate.webhook.config.CertificateSource;
+import io.fleetgate.webhook.tls.Canary;
 import io.fleetgate.webhook.tls.ServedCertificates;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -109,6 +110,20 @@ class CertificateReloadIT {
         try (ServedCertificates none =
                 new ServedCertificates(new CertificateSource(folder.resolve("absent"), true, NAMES))) {
             assertThat(none.missing()).singleElement().asString().startsWith("there is no usable certificate");
+        }
+    }
+
+    @Test
+    void theCanaryPassesOnlyWhereTheRulesAnswerBehindTheServedCertificate() throws Exception {
+        X509Certificate leaf = put(authority.issueServing(NAMES, Instant.now()));
+        try (RunningWebhook judging = RunningWebhook.overExampleFleet(folder);
+                RunningWebhook allowing = mounted()) {
+            assertThat(Canary.failure(judging.address(), leaf)).isEmpty();
+            assertThat(Canary.failure(
+                            judging.address(),
+                            authority.issueServing(NAMES, Instant.now()).leaf()))
+                    .isPresent();
+            assertThat(Canary.failure(allowing.address(), leaf)).contains("it was not denied");
         }
     }
 

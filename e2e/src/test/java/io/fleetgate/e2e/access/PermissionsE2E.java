@@ -28,10 +28,11 @@ class PermissionsE2E {
     }
 
     @Test
-    void webhookMayReadTheTwelveKindsConfigsAndHowNamespacesStandAndNothingElse()
+    void webhookMayReadTheTwelveKindsConfigsItsRegistrationAndHowNamespacesStandAndNothingElse()
             throws IOException, InterruptedException {
         var expected = new TreeSet<>(Set.of(
                 "haproxytemplateconfigs: get list watch",
+                "validatingwebhookconfigurations [fleetgate]: list watch",
                 "namespaces: get",
                 "rolebindings [openbao-operator-tenant-rolebinding]: get"));
         FleetKinds.PLURALS.forEach(plural -> expected.add(plural + ": get list watch"));

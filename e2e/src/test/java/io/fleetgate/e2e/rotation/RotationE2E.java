@@ -3,9 +3,13 @@ package io.fleetgate.e2e.rotation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.certs.CaBundle;
+import io.fleetgate.certs.CertificateAuthority;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.process.ManagedProcess;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,14 +76,7 @@ class RotationE2E {
     void bc026ABundleThatIsEmptiedOrOverwrittenComesBack(String other) throws IOException, InterruptedException {
         CaBundle before = plane.published();
 
-        plane.controlPlane()
-                .kubectl(
-                        "patch",
-                        "validatingwebhookconfiguration",
-                        "fleetgate",
-                        "--type=json",
-                        "--patch=[{op: replace, path: /webhooks/0/clientConfig/caBundle, value: '" + other + "'}]")
-                .output();
+        overwriteBundle(other);
 
         plane.operator().await(() -> plane.published().equals(before));
     }
@@ -138,6 +135,31 @@ class RotationE2E {
         plane.awaitReplaced(plane.askForRotation());
 
         plane.operator().await(() -> plane.published(watched).equals(plane.published()));
+    }
+
+    @Test
+    void aReplicaThatTheLiveBundleDoesNotTrustIsNotReady() throws IOException, InterruptedException {
+        plane.operator().kill();
+        String stranger =
+                new CaBundle(List.of(CertificateAuthority.issue(Instant.now()).certificate())).pem();
+
+        overwriteBundle(Base64.getEncoder().encodeToString(stranger.getBytes(StandardCharsets.US_ASCII)));
+
+        assertThat(plane.awaitReadiness(503)).contains("caBundle of validate.fleetgate.io", "does not trust");
+        plane.crash();
+        assertThat(plane.awaitReadiness(200)).startsWith("ok");
+        plane.awaitReplaced(CaBundle.read(stranger));
+    }
+
+    private static void overwriteBundle(String field) throws IOException, InterruptedException {
+        plane.controlPlane()
+                .kubectl(
+                        "patch",
+                        "validatingwebhookconfiguration",
+                        "fleetgate",
+                        "--type=json",
+                        "--patch=[{op: replace, path: /webhooks/0/clientConfig/caBundle, value: '" + field + "'}]")
+                .output();
     }
 
     private static String stored(String file) {

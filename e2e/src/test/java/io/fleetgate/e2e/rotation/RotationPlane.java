@@ -15,6 +15,9 @@ import io.fleetgate.process.ListenAddress;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -99,6 +102,20 @@ final class RotationPlane implements Closeable {
                 byName.values().toArray(String[]::new));
     }
 
+    /** Waits until {@code /readyz} of the first replica has a code; returns what it says. */
+    String awaitReadiness(int code) throws IOException, InterruptedException {
+        ManagedProcess replica = replicas().getFirst();
+        String address = replica.awaitErrorLine("listening for health and metrics address=\"([^\"]+)\"", LIMIT)
+                .group(1);
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/readyz"))
+                .build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            replica.awaitReady(
+                    () -> client.send(request, BodyHandlers.discarding()).statusCode() == code, LIMIT);
+            return client.send(request, BodyHandlers.ofString()).body();
+        }
+    }
+
     /** Kills the operator, and starts another. */
     void crash(String... flags) throws IOException, InterruptedException {
         operator.kill();
@@ -175,6 +192,7 @@ final class RotationPlane implements Closeable {
                         "--listen=127.0.0.1:0",
                         "--management-listen=127.0.0.1:0",
                         "--cert-mode=mounted",
+                        "--registration=fleetgate",
                         "--cert-dir=" + mount,
                         "--server-names=fleetgate-webhook.fleetgate-system.svc",
                         "--kubeconfig="

@@ -10,6 +10,7 @@ import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.tenancy.TenantPolicy;
+import io.fleetgate.text.DnsSubdomain;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.Optional;
 /**
  * The settings of the webhook process.
  *
+ * @param registration the ValidatingWebhookConfiguration that has to trust a replica before that is ready
  * @param managementListen where health is served over plain HTTP besides HTTPS; empty for nowhere
  * @param kubeconfig empty for the usual chain: KUBECONFIG, the ServiceAccount of the pod, the home folder
  * @param staleAfter how long a kind may not be known to be up to date before no decision is based on it
@@ -31,6 +33,7 @@ public record WebhookConfig(
         ListenAddress listen,
         StoreLocation store,
         CertificateSource certificates,
+        Optional<String> registration,
         Optional<Path> kubeconfig,
         Optional<ListenAddress> managementListen,
         Duration staleAfter,
@@ -69,6 +72,11 @@ public record WebhookConfig(
                     "NAME,...",
                     "",
                     "Names and IP addresses that the certificate has to cover; unless it is mounted, loopback too."),
+            new Setting(
+                    "registration",
+                    "NAME",
+                    "",
+                    "Be ready only while the caBundle of this ValidatingWebhookConfiguration trusts what is served, and once a review to oneself is answered."),
             FleetSettings.KUBECONFIG,
             new Setting(
                     "management-listen",
@@ -134,11 +142,13 @@ public record WebhookConfig(
         HaproxyChoice haproxy = HaproxyChoice.of(values);
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         CertificateSource certificates = CertificateSource.of(values);
+        Optional<String> registration = registration(values, store);
         values.oneOf("auth", List.of("none"));
         return values.check(() -> new WebhookConfig(
                 listen,
                 store,
                 certificates,
+                registration,
                 FleetSettings.kubeconfig(values),
                 management,
                 staleAfter,
@@ -162,6 +172,14 @@ public record WebhookConfig(
             values.refuse("store", "must be cluster or dir:PATH");
         }
         return new StoreLocation.Cluster();
+    }
+
+    private static Optional<String> registration(SettingValues values, StoreLocation store) {
+        Optional<String> name = Optional.of(values.text("registration")).filter(text -> !text.isEmpty());
+        if (name.isPresent() && !(store instanceof StoreLocation.Cluster && DnsSubdomain.isValid(name.get()))) {
+            values.refuse("registration", "must be the name of an object, and needs --store=cluster");
+        }
+        return name;
     }
 
     private static Optional<ListenAddress> management(SettingValues values, StoreLocation store) {

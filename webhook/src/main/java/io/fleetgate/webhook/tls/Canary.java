@@ -1,0 +1,61 @@
+package io.fleetgate.webhook.tls;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.process.ListenAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+
+/** An AdmissionReview that this process sends to its own listener: a Release that names nothing, which no setting lets pass. */
+public final class Canary {
+
+    private static final int PATIENCE_MILLIS = 2_000;
+    private static final String REVIEW = """
+            {"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
+              "uid": "canary", "operation": "CREATE", "dryRun": true, "namespace": "fleetgate-canary", "name": "canary",
+              "kind": {"group": "solar.opendefense.cloud", "version": "v1alpha1", "kind": "Release"}, "object": {"spec": {}}}}""";
+
+    private Canary() {}
+
+    /** Why it was not denied; empty where it was. */
+    public static Optional<String> failure(ListenAddress listener, X509Certificate served) {
+        try {
+            return ask(listener, served).at("/response/allowed").asBoolean(true)
+                    ? Optional.of("it was not denied")
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Trusts that one certificate, whose names are those of the Service and not of this address. */
+    private static JsonNode ask(ListenAddress listener, X509Certificate served) throws IOException {
+        ListenAddress own = InetAddress.getByName(listener.host()).isAnyLocalAddress()
+                ? new ListenAddress("localhost", listener.port())
+                : listener;
+        HttpsURLConnection call = (HttpsURLConnection)
+                URI.create("https://" + own + "/validate").toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            call.setSSLSocketFactory(
+                    new CaBundle(List.of(served)).clientContext().getSocketFactory());
+            call.setHostnameVerifier((_, _) -> true);
+            call.setConnectTimeout(PATIENCE_MILLIS);
+            call.setReadTimeout(PATIENCE_MILLIS);
+            call.setRequestProperty("Content-Type", "application/json");
+            call.setRequestProperty("Connection", "close");
+            call.setDoOutput(true);
+            call.getOutputStream().write(REVIEW.getBytes(StandardCharsets.UTF_8));
+            return new JsonMapper().readTree(call.getInputStream());
+        } finally {
+            call.disconnect();
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package io.fleetgate.webhook.tls;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.certs.ServingCertificate;
+import io.fleetgate.cluster.informer.FleetStore;
+import io.fleetgate.cluster.informer.Interest;
+import io.fleetgate.cluster.informer.StoreListener;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.process.ListenAddress;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.store.UndecidableException;
+import io.fleetgate.tenancy.TenancyKinds;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Whether an API server that goes by the live registration would trust this replica, and be answered by it. */
+public final class Reachability implements AutoCloseable {
+
+    private final String name;
+    private final ServedCertificates certificates;
+    private final FleetStore registrations;
+    private volatile Optional<ListenAddress> listener = Optional.empty();
+    private volatile Optional<X509Certificate> answeredWith = Optional.empty();
+
+    /** Begins to follow the registration of a name. Owns the client. */
+    public Reachability(KubernetesClient client, ReadTimes reads, String name, ServedCertificates certificates) {
+        this.name = name;
+        this.certificates = certificates;
+        this.registrations = FleetStore.start(
+                client,
+                Snapshot.empty(List.of(), List.of()),
+                List.of(new Interest(TenancyKinds.WEBHOOKS, Set.of(name), Optional.empty())),
+                reads,
+                StoreListener.NONE);
+    }
+
+    /** The listener has started. */
+    public void listensOn(ListenAddress address) {
+        listener = Optional.of(address);
+    }
+
+    /** Why not; to be asked once nothing else is missing. Without a registration nobody calls, and so nobody distrusts. */
+    public Optional<String> missing() {
+        try {
+            return certificates.current().flatMap(served -> distrust(served).or(() -> silence(served.leaf())));
+        } catch (UndecidableException e) {
+            return Optional.of(
+                    "it is not known what the API server trusts: " + String.join(", ", registrations.missing()));
+        }
+    }
+
+    @Override
+    public void close() {
+        registrations.close();
+    }
+
+    private Optional<String> distrust(ServingCertificate served) {
+        return registrations.snapshot().find(TenancyKinds.WEBHOOKS, new ObjectKey("", name)).stream()
+                .flatMap(
+                        registration -> registration.document().path("webhooks").valueStream())
+                .filter(webhook -> !CaBundle.ofField(
+                                webhook.at("/clientConfig/caBundle").asText(""))
+                        .trusts(served.chain(), Instant.now()))
+                .findFirst()
+                .map(webhook ->
+                        "the caBundle of " + webhook.path("name").asText() + " in ValidatingWebhookConfiguration "
+                                + name + " does not trust the certificate that is served; have ca.crt put there");
+    }
+
+    /** One answer for each certificate is enough: were it asked for again, replicas under load would leave the rest with more. */
+    private Optional<String> silence(X509Certificate served) {
+        if (answeredWith.equals(Optional.of(served))) {
+            return Optional.empty();
+        }
+        Optional<String> failure =
+                listener.map(address -> Canary.failure(address, served)).orElse(Optional.of("nobody listens yet"));
+        if (failure.isEmpty()) {
+            answeredWith = Optional.of(served);
+        }
+        return failure.map(why -> "a review that this process sent to itself has failed: " + why);
+    }
+}
