@@ -30,6 +30,16 @@
     <dependency>
       <groupId>io.fleetgate</groupId>
       <artifactId>fleetgate-certs</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fleetgate</groupId>
+      <artifactId>fleetgate-process</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fleetgate</groupId>
+      <artifactId>fleetgate-certs</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
