@@ -23,7 +23,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What is left to somebody who has taken over the provisioner: he acts in its name, and in that of its delegate. */
 @ExtendWith(TenantPlane.Extension.class)
 class PrivilegeE2E {
+    private static final Pattern VERBS = Pattern.compile("\\[([a-z ]+)]$");
 
     private static final String APPLY = "apply --server-side --force-conflicts --validate=false -f-";
     private static final String CORE = Site.binding("Role", CORE_ROLE.objectName(), Site.CONTROLLER);
@@ -298,7 +301,15 @@ class PrivilegeE2E {
                 .output()
                 .lines()
                 .map(line -> line.replaceAll(" +", " "))
+                .map(PrivilegeE2E::withSortedVerbs)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** kubectl joins the verbs of several roles in no particular order. */
+    private static String withSortedVerbs(String line) {
+        return VERBS.matcher(line)
+                .replaceFirst(verbs ->
+                        Stream.of(verbs.group(1).split(" ")).sorted().collect(Collectors.joining(" ", "[", "]")));
     }
 
     private Completed write(Piece piece, String fields) throws IOException, InterruptedException {
