@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -84,6 +85,20 @@ public final class SettingValues {
         return text(name).isEmpty()
                 ? Set.of()
                 : new LinkedHashSet<>(List.of(text(name).split(",", -1)));
+    }
+
+    /**
+     * What is made of values separated by commas; where that fails, what is made of none.
+     *
+     * @param reader throws an {@link IllegalArgumentException} that says what is wrong
+     */
+    public <T> T fromSet(String name, String what, Function<Set<String>, T> reader) {
+        try {
+            return reader.apply(set(name));
+        } catch (IllegalArgumentException e) {
+            refuse(name, "must be " + what + " separated by commas: " + e.getMessage());
+            return reader.apply(Set.of());
+        }
     }
 
     /** Notes that a value cannot be used. */

@@ -54,6 +54,11 @@ public final class Snapshot {
         return new Snapshot(kinds, regard.overlooking());
     }
 
+    /** Whether anybody reads the kind into this snapshot, however far that has come. */
+    public boolean holds(Kind<?> kind) {
+        return kinds.containsKey(kind.groupKind());
+    }
+
     public Completeness completeness(Kind<?> kind) {
         return store(kind.groupKind()).completeness();
     }

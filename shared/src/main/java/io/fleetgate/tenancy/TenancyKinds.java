@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.object.Kind;
+import io.fleetgate.registration.RegistrationDocument;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -23,8 +24,7 @@ public final class TenancyKinds {
             kind(ADMISSION, "ValidatingAdmissionPolicy", "validatingadmissionpolicies");
     public static final Kind<JsonNode> POLICY_BINDING =
             kind(ADMISSION, "ValidatingAdmissionPolicyBinding", "validatingadmissionpolicybindings");
-    public static final Kind<JsonNode> WEBHOOKS =
-            kind(ADMISSION, "ValidatingWebhookConfiguration", "validatingwebhookconfigurations");
+    public static final Kind<JsonNode> WEBHOOKS = RegistrationDocument.KIND;
 
     /** What a boundary is made of. */
     public static final List<Kind<?>> OF_BOUNDARIES = List.of(NAMESPACE, QUOTA, LIMIT_RANGE, ROLE, ROLE_BINDING);

@@ -71,9 +71,8 @@ final class RunningWebhook implements AutoCloseable {
                 new Webhook(
                         config,
                         new ServedCertificates(config.certificates()),
-                        feed,
-                        GivenWatchedFeed.of(List.of(), List.of(), config.scope()),
-                        new DefaultRules(),
+                        new Sources(
+                                feed, GivenWatchedFeed.of(List.of(), List.of(), config.scope()), new DefaultRules()),
                         judge),
                 certificates);
     }

@@ -73,8 +73,12 @@ public final class FleetStore implements AutoCloseable {
             List<Interest> interests,
             ReadTimes times,
             StoreListener listener) {
+        Snapshot unread = empty;
+        for (Interest interest : interests) {
+            unread = unread.with(interest.kind(), Completeness.NOT_SYNCED);
+        }
         FleetStore store = new FleetStore(
-                client, interests.stream().<Kind<?>>map(Interest::kind).toList(), new LiveSnapshot(empty, listener));
+                client, interests.stream().<Kind<?>>map(Interest::kind).toList(), new LiveSnapshot(unread, listener));
         ApiServer server = new ApiServer(client);
         for (Interest interest : interests) {
             KindInformer informer = new KindInformer(interest, server, times, store.snapshot);

@@ -5,27 +5,18 @@ import io.fleetgate.e2e.controlplane.Administrator;
 import io.fleetgate.e2e.controlplane.AuditLevel;
 import io.fleetgate.e2e.controlplane.ControlPlane;
 import io.fleetgate.e2e.installation.Deploy;
-import io.fleetgate.e2e.run.OncePerRun;
+import io.fleetgate.e2e.run.OncePerRunExtension;
 import io.fleetgate.operator.applying.Stage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** The control plane of these tests, with the kinds and roles of an installation. */
 record ApplierPlane(ControlPlane controlPlane) implements Closeable {
     /** Gives tests the one of the run as a parameter. */
-    static final class Extension implements ParameterResolver {
-        @Override
-        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-            return parameter.getParameter().getType() == ApplierPlane.class;
-        }
-
-        @Override
-        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return OncePerRun.get(context, ApplierPlane.class, ApplierPlane::start);
+    static final class Extension extends OncePerRunExtension<ApplierPlane> {
+        Extension() {
+            super(ApplierPlane.class, ApplierPlane::start);
         }
     }
 

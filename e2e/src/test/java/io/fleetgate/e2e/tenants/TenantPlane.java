@@ -10,7 +10,7 @@ import io.fleetgate.e2e.installation.Deploy;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Registration;
 import io.fleetgate.e2e.process.Completed;
-import io.fleetgate.e2e.run.OncePerRun;
+import io.fleetgate.e2e.run.OncePerRunExtension;
 import io.fleetgate.operator.provisioning.Site;
 import io.fleetgate.operator.provisioning.TestedTenant;
 import io.fleetgate.tenancy.TenantPolicy;
@@ -18,9 +18,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /** A control plane of its own with all that is shipped for tenants; the processes have the shipped rights and no others. */
 final class TenantPlane implements Closeable {
@@ -33,15 +30,9 @@ final class TenantPlane implements Closeable {
     private FleetgateProcess provisioner;
 
     /** Gives tests the one of the run as a parameter. */
-    static final class Extension implements ParameterResolver {
-        @Override
-        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-            return parameter.getParameter().getType() == TenantPlane.class;
-        }
-
-        @Override
-        public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-            return OncePerRun.get(context, TenantPlane.class, TenantPlane::new);
+    static final class Extension extends OncePerRunExtension<TenantPlane> {
+        Extension() {
+            super(TenantPlane.class, TenantPlane::new);
         }
     }
 

@@ -8,7 +8,6 @@ import io.fleetgate.object.ObjectKey;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Change;
 import io.fleetgate.store.ChangeSet;
-import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
@@ -118,9 +117,9 @@ public record TenantPlanner(TenantPolicy policy) {
         return missing;
     }
 
-    /** Policies are not known of a folder, and are then not missed. */
+    /** A folder has no API server, and need not hold its policies: they are missed only where somebody reads them. */
     private List<String> unguarded(Snapshot snapshot) {
-        return TenancyKinds.OF_ADMISSION.stream().map(snapshot::completeness).allMatch(Completeness.COMPLETE::equals)
+        return TenancyKinds.OF_ADMISSION.stream().allMatch(snapshot::holds)
                 ? new AdmissionDependencies(snapshot, policy).missing()
                 : List.of();
     }

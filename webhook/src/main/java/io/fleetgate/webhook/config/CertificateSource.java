@@ -16,19 +16,10 @@ public record CertificateSource(Path folder, boolean isMounted, SubjectAltNames 
     static CertificateSource of(SettingValues values) {
         boolean isMounted =
                 values.oneOf("cert-mode", List.of("issue", "mounted")).equals("mounted");
-        SubjectAltNames names = names(values);
+        SubjectAltNames names = values.fromSet("server-names", "names and addresses", SubjectAltNames::of);
         return new CertificateSource(
                 Path.of(values.text("cert-dir")),
                 isMounted,
                 isMounted ? names : SubjectAltNames.loopback().and(names));
-    }
-
-    private static SubjectAltNames names(SettingValues values) {
-        try {
-            return SubjectAltNames.of(values.set("server-names"));
-        } catch (IllegalArgumentException e) {
-            values.refuse("server-names", "must be names and addresses separated by commas: " + e.getMessage());
-            return SubjectAltNames.loopback();
-        }
     }
 }

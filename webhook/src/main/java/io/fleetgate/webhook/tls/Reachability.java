@@ -5,7 +5,6 @@ import io.fleetgate.certs.CaBundle;
 import io.fleetgate.certs.ServingCertificate;
 import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.cluster.informer.Interest;
-import io.fleetgate.cluster.informer.StoreListener;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.process.ListenAddress;
@@ -17,10 +16,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** Whether an API server that goes by the live registration would trust this replica, and be answered by it. */
 public final class Reachability implements AutoCloseable {
 
+    private static final long AGAIN_MILLIS = 1_000;
+
+    private final Semaphore news = new Semaphore(0);
     private final String name;
     private final ServedCertificates certificates;
     private final FleetStore registrations;
@@ -36,7 +40,7 @@ public final class Reachability implements AutoCloseable {
                 Snapshot.empty(List.of(), List.of()),
                 List.of(new Interest(TenancyKinds.WEBHOOKS, Set.of(name), Optional.empty())),
                 reads,
-                StoreListener.NONE);
+                _ -> news.release());
     }
 
     /** The listener has started. */
@@ -51,6 +55,13 @@ public final class Reachability implements AutoCloseable {
         } catch (UndecidableException e) {
             return Optional.of(
                     "it is not known what the API server trusts: " + String.join(", ", registrations.missing()));
+        }
+    }
+
+    /** Waits until it would. Of a new certificate, or of a listener that has recovered, nobody tells. */
+    public void await() throws InterruptedException {
+        while (missing().isPresent()) {
+            boolean _ = news.tryAcquire(AGAIN_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

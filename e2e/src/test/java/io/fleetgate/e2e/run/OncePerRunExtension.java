@@ -1,0 +1,27 @@
+package io.fleetgate.e2e.run;
+
+import java.io.Closeable;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/** Gives tests as a parameter the one thing of a type that a run has. */
+public class OncePerRunExtension<T extends Closeable> implements ParameterResolver {
+    private final Class<T> type;
+    private final OncePerRun.Start<T> start;
+
+    protected OncePerRunExtension(Class<T> type, OncePerRun.Start<T> start) {
+        this.type = type;
+        this.start = start;
+    }
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == type;
+    }
+
+    @Override
+    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        return OncePerRun.get(context, type, start);
+    }
+}

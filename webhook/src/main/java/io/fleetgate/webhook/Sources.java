@@ -1,0 +1,146 @@
+package io.fleetgate.webhook;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.cluster.informer.FleetStore;
+import io.fleetgate.cluster.informer.Interest;
+import io.fleetgate.cluster.informer.StoreListener;
+import io.fleetgate.cluster.live.PreviewedCluster;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.read.ConfigMapReader;
+import io.fleetgate.cluster.resource.ResourceInformers;
+import io.fleetgate.cluster.schema.FollowedApis;
+import io.fleetgate.cluster.tenancy.TenancyInterests;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.object.Kind;
+import io.fleetgate.scope.ScopePolicy;
+import io.fleetgate.settlement.FleetIndexes;
+import io.fleetgate.store.Completeness;
+import io.fleetgate.store.Projection;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.claim.Claims;
+import io.fleetgate.webhook.config.RulesLocation;
+import io.fleetgate.webhook.config.StoreLocation;
+import io.fleetgate.webhook.config.WebhookConfig;
+import io.fleetgate.webhook.feed.ClusterFeed;
+import io.fleetgate.webhook.feed.DirectoryFeed;
+import io.fleetgate.webhook.feed.Feed;
+import io.fleetgate.webhook.feed.LoadWarnings;
+import io.fleetgate.webhook.rules.DefaultRules;
+import io.fleetgate.webhook.rules.RuleSource;
+import io.fleetgate.webhook.rules.RulesConfigMap;
+import io.fleetgate.webhook.rules.RulesFile;
+import io.fleetgate.webhook.watched.ClusterWatchedFeed;
+import io.fleetgate.webhook.watched.GivenWatchedFeed;
+import io.fleetgate.webhook.watched.WatchedFeed;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** All that decisions are based on: the fleet, what configs watch, and the modes of the rules. */
+record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements AutoCloseable {
+    static final List<Kind<?>> FLEET =
+            Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream()).toList();
+    static final List<Kind<?>> KINDS =
+            Stream.concat(FLEET.stream(), OpenBaoKinds.ALL.stream()).toList();
+    private static final List<Projection<?>> INDEXES = Stream.<Projection<?>>concat(
+                    FleetIndexes.ALL.stream(), Stream.of(Claims.BY_NAMESPACE))
+            .toList();
+    private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
+    private static final Duration FILE_CHECK = Duration.ofSeconds(1);
+    private static final Duration CONFIG_MAP_CHECK = Duration.ofSeconds(2);
+
+    /** Begins to read those that a configuration names. */
+    static Sources of(WebhookConfig config) {
+        RuleSource rules = rules(config);
+        return switch (config.store()) {
+            case StoreLocation.Cluster() -> {
+                ReadTimes reads = ReadTimes.within(config.staleAfter());
+                KubernetesClient client = ClusterClient.create(config.kubeconfig());
+                ClusterWatchedFeed watched = ClusterWatchedFeed.start(
+                        ResourceInformers.start(client, reads, config.scope()),
+                        FollowedApis.start(ClusterClient.create(config.kubeconfig())),
+                        new PreviewedCluster(
+                                new ApiServer(client), reads, config.tenants().tenancy()),
+                        config.scope());
+                Feed feed = new ClusterFeed(store(config, reads, watched));
+                yield new Sources(feed, watched, rules);
+            }
+            case StoreLocation.Directory(Path folder) -> {
+                DirectoryFeed feed = DirectoryFeed.read(folder, KINDS, INDEXES);
+                GivenWatchedFeed watched = watched(feed, config.scope());
+                LoadWarnings.of(feed, rules.current().with(config.tenants()), watched::isSeen)
+                        .forEach(LOG::warn);
+                yield new Sources(feed, watched, rules);
+            }
+        };
+    }
+
+    /** Waits until each has been read once. */
+    void awaitRead() throws InterruptedException {
+        feed.awaitComplete();
+        rules.awaitKnown();
+        watched.awaitStarted();
+    }
+
+    Stream<String> missing() {
+        return Stream.of(feed.missing(), rules.missing(), watched.missing()).flatMap(List::stream);
+    }
+
+    Stream<String> notices() {
+        return Stream.of(feed.notices(), rules.notices(), watched.notices()).flatMap(List::stream);
+    }
+
+    @Override
+    public void close() {
+        feed.close();
+        watched.close();
+        rules.close();
+    }
+
+    /** An installation without tenants needs neither their CRDs nor the right to read Roles. */
+    private static FleetStore store(WebhookConfig config, ReadTimes reads, StoreListener listener) {
+        Snapshot empty = Snapshot.empty(KINDS, INDEXES);
+        List<Interest> interests = new ArrayList<>(Interest.inAll(FLEET));
+        if (config.tenants().tenancy() instanceof Tenancy.Multi) {
+            interests.addAll(TenancyInterests.ofPreviews());
+        } else {
+            for (Kind<?> kind : TenancyKinds.ALL) {
+                empty = empty.with(
+                        kind, new Completeness.ReadFailed("the webhook reads tenants only with --tenancy=multi"));
+            }
+        }
+        return FleetStore.start(ClusterClient.create(config.kubeconfig()), empty, interests, reads, listener);
+    }
+
+    /** What configs see of a folder: everything that is in it. */
+    private static GivenWatchedFeed watched(DirectoryFeed feed, ScopePolicy policy) {
+        return GivenWatchedFeed.of(
+                feed.snapshot().list(HapticKinds.TEMPLATE_CONFIG),
+                feed.objects().stream()
+                        .map(filed -> filed.object().document().deepCopy())
+                        .toList(),
+                policy);
+    }
+
+    private static RuleSource rules(WebhookConfig config) {
+        return switch (config.rules()) {
+            case RulesLocation.Defaults() -> new DefaultRules();
+            case RulesLocation.File(Path file) -> RulesFile.open(file, FILE_CHECK);
+            case RulesLocation.ConfigMap(String namespace, String name) ->
+                RulesConfigMap.follow(
+                        new ConfigMapReader(ClusterClient.create(config.kubeconfig()), namespace, name),
+                        CONFIG_MAP_CHECK,
+                        config.staleAfter());
+        };
+    }
+}
