@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -15,6 +16,13 @@ public record TlsMaterial(ServingCertificate serving, List<X509Certificate> caBu
 
     public TlsMaterial {
         caBundle = List.copyOf(caBundle);
+    }
+
+    /** New ones for loopback, whose CA is thrown away. */
+    public static TlsMaterial issue(Instant now) {
+        CertificateAuthority authority = CertificateAuthority.issue(now);
+        return new TlsMaterial(
+                authority.issueServing(SubjectAltNames.loopback(), now), List.of(authority.certificate()));
     }
 
     /**

@@ -6,7 +6,6 @@ import io.fleetgate.certs.directory.CertificateDirectory;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.config.PodNamespace;
 import io.fleetgate.cluster.watch.ReadTimes;
-import io.fleetgate.operator.certificate.CertificateKeeper;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.LeaseConfig;
 import io.fleetgate.operator.config.OperatorConfig;
@@ -43,8 +42,9 @@ final class Operator implements AutoCloseable {
      * @throws IOException when the health address cannot be listened on
      */
     Operator(OperatorConfig config) throws IOException {
-        TlsMaterial tls =
-                new CertificateDirectory(config.certDir()).loadOrIssue(SubjectAltNames.loopback(), Instant.now());
+        TlsMaterial tls = config.certDir()
+                .map(folder -> new CertificateDirectory(folder).loadOrIssue(SubjectAltNames.loopback(), Instant.now()))
+                .orElseGet(() -> TlsMaterial.issue(Instant.now()));
         Metrics metrics = new Metrics();
         this.health = new HealthServer(config.listen(), tls, this::missing, this::notices, metrics);
         ReplicaIdentity replica = ReplicaIdentity.create();
@@ -113,17 +113,13 @@ final class Operator implements AutoCloseable {
                 config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
                         ? Optional.of(new ConfigControllers(config, fleet.gateway(), events, registry))
                         : Optional.empty();
-        String namespace = PodNamespace.in(PodNamespace.FILE);
-        Optional<CertificateKeeper> certificates = config.certificates()
-                .map(settings -> new CertificateKeeper(
-                        ClusterClient.create(config.kubeconfig()),
-                        ReadTimes.within(config.staleAfter()),
-                        fleet.gateway(),
-                        namespace,
-                        settings,
-                        () -> configs.ifPresent(ConfigControllers::registerAnew),
-                        registry));
-        return Stream.of(Optional.of(fleet), configs, certificates)
+        WebhookControllers webhook =
+                new WebhookControllers(config, fleet.gateway(), PodNamespace.in(PodNamespace.FILE), registry);
+        return Stream.of(
+                        Optional.of(fleet),
+                        configs,
+                        webhook.certificates(() -> configs.ifPresent(ConfigControllers::registerAnew)),
+                        webhook.failurePolicies())
                 .<ControllerGroup>flatMap(Optional::stream)
                 .toList();
     }

@@ -73,7 +73,8 @@ public final class RegistrationDocument {
         return installed.at("/webhooks/0/clientConfig").toString().length();
     }
 
-    private static ObjectNode ownerReference(ObjectNode owner) {
+    /** An entry of {@code ownerReferences} by which what the operator makes goes with an object of the installation. */
+    public static ObjectNode ownerReference(JsonNode owner) {
         ObjectNode reference = JsonNodeFactory.instance.objectNode();
         reference.set("apiVersion", owner.path("apiVersion"));
         reference.set("kind", owner.path("kind"));

@@ -6,11 +6,22 @@ import io.fleetgate.cluster.discovery.Discovery;
 import io.fleetgate.cluster.discovery.ServedResource;
 import io.fleetgate.cluster.watch.Location;
 import io.fleetgate.object.GroupKind;
+import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.resource.watch.GroupVersionResource;
 
 /** A kind in one version, and the resource that it is served as. */
 public record ServedKind(GroupKind kind, GroupVersionResource resource, boolean isNamespaced) {
+    /** A kind that is known without discovery, whose objects are in namespaces. */
+    public static ServedKind namespaced(Kind<?> kind) {
+        return new ServedKind(kind.groupKind(), resourceOf(kind), true);
+    }
+
+    /** The same of one whose objects are in none. */
+    public static ServedKind ofCluster(Kind<?> kind) {
+        return new ServedKind(kind.groupKind(), resourceOf(kind), false);
+    }
+
     static ServedKind of(String apiVersion, ServedResource served) {
         String group = group(apiVersion);
         return new ServedKind(
@@ -36,5 +47,9 @@ public record ServedKind(GroupKind kind, GroupVersionResource resource, boolean 
 
     LiveObject read(JsonNode stored) {
         return LiveObject.of(kind, resource.version(), stored);
+    }
+
+    private static GroupVersionResource resourceOf(Kind<?> kind) {
+        return new GroupVersionResource(kind.groupKind().group(), kind.version(), kind.plural());
     }
 }

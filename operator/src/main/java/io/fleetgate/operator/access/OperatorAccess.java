@@ -126,12 +126,22 @@ public final class OperatorAccess {
     }
 
     /** In the cluster, if it does. */
-    public static List<AccessRule> toBundles() {
+    public static AccessRule toOwnerOfCertificates() {
+        return new AccessRule(
+                "The Secret is owned by this role, and goes with it.",
+                "rbac.authorization.k8s.io",
+                List.of("clusterroles"),
+                List.of(CertificateSettings.OWNER),
+                List.of("get"));
+    }
+
+    /** In the cluster, if it keeps the caBundle or the failurePolicy of the installed registrations. */
+    public static List<AccessRule> toRegistrations() {
         String group = RegistrationDocument.KIND.groupKind().group();
         List<String> registrations = List.of(RegistrationDocument.KIND.plural());
         return List.of(
                 new AccessRule(
-                        "A caBundle that somebody overwrites is noticed at once,",
+                        "A caBundle or failurePolicy that somebody overwrites is noticed at once,",
                         group,
                         registrations,
                         List.of(),

@@ -1,25 +1,24 @@
 package io.fleetgate.operator.certificate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fleetgate.apply.write.ObjectWrite;
 import io.fleetgate.certs.CaBundle;
 import io.fleetgate.certs.CertificateSet;
 import io.fleetgate.certs.SubjectAltNames;
 import io.fleetgate.certs.rotation.Observed;
 import io.fleetgate.certs.rotation.Rotation;
 import io.fleetgate.certs.rotation.RotationStep;
-import io.fleetgate.cluster.live.ServedKind;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.ObjectKey;
-import io.fleetgate.operator.applier.Obstacles;
 import io.fleetgate.operator.config.CertificateSettings;
-import io.fleetgate.operator.gateway.Outcome;
 import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.registration.Duty;
+import io.fleetgate.operator.registration.ForcedApply;
 import io.fleetgate.text.FirstFew;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,9 +26,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads how the certificates stand, and takes the next step. For one thread. */
-final class RotationLook {
+public final class RotationLook implements Duty {
 
     private static final Logger LOG = LoggerFactory.getLogger(RotationLook.class);
+
+    private static final String OWNER = "apis/rbac.authorization.k8s.io/v1/clusterroles/" + CertificateSettings.OWNER;
 
     private final ApiServer server;
     private final WriteGateway gateway;
@@ -41,7 +42,11 @@ final class RotationLook {
     private Set<CaBundle> published = Set.of();
     private long publishedSince = System.nanoTime();
 
-    RotationLook(
+    /**
+     * @param namespace of the webhook's Service and Secret
+     * @param afterPublishing told when a caBundle was written
+     */
+    public RotationLook(
             ApiServer server,
             WriteGateway gateway,
             String namespace,
@@ -59,12 +64,14 @@ final class RotationLook {
         this.spreading = settings.interval();
     }
 
-    /**
-     * Returns what is waited for; empty where there is nothing to do.
-     *
-     * @throws IOException with a sentence, where the step cannot be decided or taken
-     */
-    Optional<String> step(Registrations registrations) throws IOException, InterruptedException {
+    @Override
+    public String name() {
+        return "the rotation of the webhook's certificates";
+    }
+
+    @Override
+    public Optional<String> step(Collection<FleetObject<JsonNode>> stored) throws IOException, InterruptedException {
+        Bundles registrations = Bundles.of(stored);
         StoredSecret secret = StoredSecret.read(server, secretKey);
         requireNoOtherIssuer(secret.stored());
         for (FleetObject<?> registration : registrations.all()) {
@@ -72,15 +79,12 @@ final class RotationLook {
         }
         return switch (rotation.next(observe(secret, registrations.bundles()), Instant.now())) {
             case RotationStep.Store(CertificateSet set, String why) -> {
-                write(secret.replacedBy(set), StoredSecret.KIND, why);
+                write(secret.replacedBy(set, server.read(OWNER)), why);
                 yield Optional.of("the next step");
             }
             case RotationStep.Publish(CaBundle bundle) -> {
-                for (ObjectWrite write : registrations.publishing(bundle)) {
-                    write(
-                            write,
-                            Registrations.KIND,
-                            "a caBundle of " + bundle.certificates().size());
+                for (ForcedApply write : registrations.publishing(bundle)) {
+                    write(write, "a caBundle of " + bundle.certificates().size());
                 }
                 afterPublishing.run();
                 yield Optional.of("the caBundle of " + FirstFew.of(registrations.without(bundle)));
@@ -113,16 +117,12 @@ final class RotationLook {
         }
     }
 
-    private void write(ObjectWrite write, ServedKind kind, String what) throws IOException, InterruptedException {
-        Outcome outcome = gateway.perform(write, kind);
-        if (outcome instanceof Outcome.Written) {
+    private void write(ForcedApply apply, String what) throws IOException, InterruptedException {
+        if (apply.sendBy(gateway)) {
             LOG.atInfo()
-                    .addKeyValue("object", write.address())
+                    .addKeyValue("object", apply.write().address())
                     .addKeyValue("what", what)
                     .log("certificates written");
-        } else if (!(outcome instanceof Outcome.Conflict)) {
-            throw new IOException(write.address() + ": "
-                    + Obstacles.of(write.address(), outcome).message());
         }
     }
 }

@@ -4,9 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fleetgate.apply.Address;
 import io.fleetgate.apply.Marks;
-import io.fleetgate.apply.write.ObjectWrite;
 import io.fleetgate.apply.write.ObjectWrites;
 import io.fleetgate.certs.CertificateFile;
 import io.fleetgate.certs.CertificateSet;
@@ -15,6 +13,8 @@ import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.read.ReadFailure;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.operator.registration.ForcedApply;
+import io.fleetgate.registration.RegistrationDocument;
 import io.fleetgate.resource.watch.GroupVersionResource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** The Secret of the certificates as it was read; a missing node where there is none. Holds private keys. */
 record StoredSecret(ObjectKey key, JsonNode stored) {
 
-    static final ServedKind KIND =
+    private static final ServedKind KIND =
             new ServedKind(new GroupKind("", "Secret"), new GroupVersionResource("", "v1", "secrets"), true);
     static final String FIELD_MANAGER = "fleetgate-certificates";
 
@@ -65,7 +65,7 @@ record StoredSecret(ObjectKey key, JsonNode stored) {
     }
 
     /** Fails where the Secret was made or changed since it was read, so that of two operators one wins. */
-    ObjectWrite replacedBy(CertificateSet set) {
+    ForcedApply replacedBy(CertificateSet set, JsonNode owner) {
         ObjectNode secret = JsonNodeFactory.instance
                 .objectNode()
                 .put("apiVersion", "v1")
@@ -77,9 +77,10 @@ record StoredSecret(ObjectKey key, JsonNode stored) {
                 .put("resourceVersion", stored.at("/metadata/resourceVersion").asText(ObjectWrites.NO_VERSION))
                 .putObject("annotations")
                 .put(ROTATED, Marks.annotation(stored, ROTATE));
+        secret.withArray("/metadata/ownerReferences").add(RegistrationDocument.ownerReference(owner));
         ObjectNode data = secret.putObject("data");
         set.contents().forEach((file, text) -> data.put(file.fileName(), text.getBytes(StandardCharsets.UTF_8)));
-        return new ObjectWrite(ObjectWrite.Verb.FORCE, Address.of(KIND.kind(), key), "v1", FIELD_MANAGER, secret);
+        return ForcedApply.to(KIND, FIELD_MANAGER, secret);
     }
 
     @Override

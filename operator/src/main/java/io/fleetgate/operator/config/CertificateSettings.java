@@ -29,6 +29,9 @@ public record CertificateSettings(
     /** The Secret beside it. */
     public static final String SECRET = SERVICE + "-tls";
 
+    /** The ClusterRole of the installation with which the Secret goes. */
+    public static final String OWNER = "fleetgate-operator-certificates";
+
     /** The registrations whose {@code caBundle} is written. */
     public static final List<String> REGISTRATIONS =
             List.of(RegistrationDocument.INSTALLED, AdmissionDependencies.REGISTRATION);
@@ -71,21 +74,12 @@ public record CertificateSettings(
                     "webhook-certs", "is not for the provisioner, which touches no Secret; give it to the operator");
         }
         CertificateSettings settings = new CertificateSettings(
-                names(values),
+                values.fromSet("webhook-names", "names and addresses", SubjectAltNames::of),
                 values.oneOf("webhook-key", List.of("ec", "rsa")).equals("rsa") ? KeyType.RSA : KeyType.EC,
                 replicas(values),
                 values.duration("rotation-interval"),
                 values.duration("rotation-patience"));
         return Optional.of(settings).filter(_ -> isOurs);
-    }
-
-    private static SubjectAltNames names(SettingValues values) {
-        try {
-            return SubjectAltNames.of(values.set("webhook-names"));
-        } catch (IllegalArgumentException e) {
-            values.refuse("webhook-names", "must be names and addresses separated by commas: " + e.getMessage());
-            return SubjectAltNames.loopback();
-        }
     }
 
     private static List<ListenAddress> replicas(SettingValues values) {

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  */
 public record OperatorConfig(
         ListenAddress listen,
-        Path certDir,
+        Optional<Path> certDir,
         Optional<Path> kubeconfig,
         Duration staleAfter,
         Optional<LeaseConfig> lease,
@@ -46,6 +46,7 @@ public record OperatorConfig(
         RolloutPolicy rollout,
         Optional<TokenServers> tokenServers,
         Optional<CertificateSettings> certificates,
+        boolean failsClosed,
         boolean logsAsJson) {
 
     private static final Setting LISTEN = new Setting(
@@ -53,9 +54,9 @@ public record OperatorConfig(
 
     private static final Setting CERT_DIR = new Setting(
             "cert-dir",
-            "DIR",
+            "DIR|off",
             "fleetgate-operator-certs",
-            "Folder with tls.crt, tls.key and ca.crt; created, and a CA and a certificate issued there, if empty.");
+            "Folder with tls.crt, tls.key and ca.crt; created, and a CA and a certificate issued there, if empty. With off they are issued at each start, and kept nowhere.");
 
     private static final Setting RESYNC = new Setting(
             "resync", "DURATION", "10m", "How often every object is reconciled though nothing has changed.");
@@ -65,6 +66,11 @@ public record OperatorConfig(
             "DURATION",
             "1s",
             "How often at most a config is rendered and applied while something changes for it all the time; deletions wait five times as long for more.");
+    private static final Setting FAIL_CLOSED = new Setting(
+            "fail-closed",
+            "true|false",
+            "false",
+            "Whether the registrations of the chart get failurePolicy Fail once a canary is answered through the API server.");
     private static final Setting LOG_FORMAT =
             new Setting("log-format", "text|json", "text", "How log lines look; they go to standard error.");
 
@@ -80,7 +86,7 @@ public record OperatorConfig(
                     List.of(RESYNC, FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
                     TagSettings.ALL,
                     CertificateSettings.SETTINGS,
-                    List.of(LOG_FORMAT))
+                    List.of(FAIL_CLOSED, LOG_FORMAT))
             .flatMap(List::stream)
             .toList();
 
@@ -99,10 +105,13 @@ public record OperatorConfig(
         RolloutPolicy rollout = FleetSettings.rollout(values);
         Optional<TokenServers> tokenServers = TagSettings.tokenServers(values);
         Optional<CertificateSettings> certificates = CertificateSettings.of(values, scope);
+        boolean failsClosed = values.isTrue(FAIL_CLOSED.name());
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         return values.check(() -> new OperatorConfig(
                 listen,
-                Path.of(values.text("cert-dir")),
+                Optional.of(values.text("cert-dir"))
+                        .filter(folder -> !folder.equals("off"))
+                        .map(Path::of),
                 FleetSettings.kubeconfig(values),
                 staleAfter,
                 lease,
@@ -115,6 +124,7 @@ public record OperatorConfig(
                 rollout,
                 tokenServers,
                 certificates,
+                failsClosed,
                 logsAsJson));
     }
 }

@@ -57,7 +57,15 @@ final class AccessFile {
                 #   %s
                 """.formatted(COMMAND)
                 + boundRole("Role", NAME + "-certificates", AT_HOME, OperatorAccess.toCertificates(), NAME)
-                + boundRole("ClusterRole", NAME + "-certificates", "", OperatorAccess.toBundles(), NAME);
+                + boundRole(
+                        "ClusterRole",
+                        NAME + "-certificates",
+                        "",
+                        Stream.concat(
+                                        OperatorAccess.toRegistrations().stream(),
+                                        Stream.of(OperatorAccess.toOwnerOfCertificates()))
+                                .toList(),
+                        NAME);
     }
 
     /** What the code says of the provisioner, its delegate, and what else tenants take. */

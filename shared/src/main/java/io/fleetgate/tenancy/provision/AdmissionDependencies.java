@@ -97,13 +97,25 @@ public record AdmissionDependencies(Snapshot snapshot, TenantPolicy policy) {
                 .flatMap(
                         registration -> registration.document().path("webhooks").valueStream())
                 .filter(webhook -> failsClosed(webhook)
-                        && webhook.path("namespaceSelector").isEmpty()
+                        && sparesOnlyKubernetes(webhook.path("namespaceSelector"))
                         && webhook.path("objectSelector").isEmpty())
                 .flatMap(webhook -> webhook.path("rules").valueStream())
                 .anyMatch(rule -> has(rule.path("apiGroups"), OpenBaoKinds.GROUP)
                         && has(rule.path("resources"), OpenBaoKinds.TENANT.plural())
                         && has(rule.path("operations"), "CREATE")
                         && has(rule.path("operations"), "UPDATE"));
+    }
+
+    private static boolean sparesOnlyKubernetes(JsonNode selector) {
+        return selector.path("matchLabels").isEmpty()
+                && selector.path("matchExpressions")
+                        .valueStream()
+                        .allMatch(expression -> expression.path("key").asText().equals("kubernetes.io/metadata.name")
+                                && expression.path("operator").asText().equals("NotIn")
+                                && expression
+                                        .path("values")
+                                        .valueStream()
+                                        .allMatch(name -> name.asText().startsWith("kube-")));
     }
 
     private static boolean failsClosed(JsonNode guard) {

@@ -1,0 +1,65 @@
+package io.fleetgate.operator;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.watch.ReadTimes;
+import io.fleetgate.operator.certificate.RotationLook;
+import io.fleetgate.operator.config.OperatorConfig;
+import io.fleetgate.operator.gateway.WriteGateway;
+import io.fleetgate.operator.leader.ControllerGroup;
+import io.fleetgate.operator.registration.Duty;
+import io.fleetgate.operator.registration.FailurePolicies;
+import io.fleetgate.operator.registration.RegistrationKeeper;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * What the operator does for the webhook, which can write nothing itself.
+ *
+ * @param namespace of both
+ */
+record WebhookControllers(OperatorConfig config, WriteGateway gateway, String namespace, MeterRegistry registry) {
+    private static final Duration CANARY_INTERVAL = Duration.ofSeconds(2);
+
+    /** @param afterPublishing told when a caBundle was written */
+    Optional<ControllerGroup> certificates(Runnable afterPublishing) {
+        return config.certificates().map(settings -> {
+            KubernetesClient client = ClusterClient.create(config.kubeconfig());
+            Duty rotation = new RotationLook(new ApiServer(client), gateway, namespace, settings, afterPublishing);
+            return measured(
+                    "rotation.stalled",
+                    "1 while the webhook's certificates cannot be kept, or a rotation takes longer than it may.",
+                    new RegistrationKeeper(
+                            client,
+                            ReadTimes.within(config.staleAfter()),
+                            rotation,
+                            settings.interval(),
+                            settings.patience()));
+        });
+    }
+
+    Optional<ControllerGroup> failurePolicies() {
+        if (!config.failsClosed()) {
+            return Optional.empty();
+        }
+        return Optional.of(measured(
+                "admission.open",
+                "1 while a registration that is to fail closed does not, or is missing.",
+                new RegistrationKeeper(
+                        ClusterClient.create(config.kubeconfig()),
+                        ReadTimes.within(config.staleAfter()),
+                        new FailurePolicies(gateway, namespace),
+                        CANARY_INTERVAL,
+                        CANARY_INTERVAL.multipliedBy(2))));
+    }
+
+    private ControllerGroup measured(String gauge, String description, RegistrationKeeper keeper) {
+        Gauge.builder("fleetgate.operator." + gauge, () -> keeper.notices().size())
+                .description(description)
+                .register(registry);
+        return keeper;
+    }
+}
