@@ -3,6 +3,7 @@ package io.fleetgate.cluster.live;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.apply.Address;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.apply.Owner;
 import io.fleetgate.apply.live.ClusterView;
 import io.fleetgate.apply.live.LiveObject;
@@ -40,6 +41,7 @@ public final class ClusterReading implements ClusterView {
     private final Allowance time;
     private final Map<LiveCollection, LiveObjects> followed = new HashMap<>();
     private final Map<Address, String> unconfirmed = new ConcurrentHashMap<>();
+    private final Set<MissingRight> missingRights = ConcurrentHashMap.newKeySet();
     private ServedKinds discovered;
 
     ClusterReading(Owner owner, LiveInformers informers, ApiServer server, NamespaceStates namespaces, Allowance time) {
@@ -154,6 +156,21 @@ public final class ClusterReading implements ClusterView {
         });
     }
 
+    /**
+     * Takes in that the API server's authorizer has refused a request.
+     *
+     * @param subresource empty, or {@code /status}
+     */
+    public void lacks(ServedKind kind, String subresource, String namespace) {
+        missingRights.add(new MissingRight(
+                MissingRight.Use.APPLY, kind.resource().group(), kind.resource().resource() + subresource, namespace));
+    }
+
+    /** What the pass was not allowed to do so far. */
+    public Set<MissingRight> missingRights() {
+        return Set.copyOf(missingRights);
+    }
+
     /** The pass has looked at all that the config needs: nothing else is followed for it any more. */
     public synchronized void finish() {
         informers.retain(owner.key(), followed.keySet());
@@ -204,6 +221,9 @@ public final class ClusterReading implements ClusterView {
         Sighting seen = followed.computeIfAbsent(collection, this::follow).look(key);
         if (seen instanceof Sighting.Unknown(String why)) {
             informers.kinds().values().removeIf(collection.kind()::equals);
+            if (informers.isForbidden(collection)) {
+                lacks(collection.kind(), "", collection.namespace());
+            }
             return new Sighting.Unknown(collection + " cannot be listed and watched: " + why);
         }
         return seen;

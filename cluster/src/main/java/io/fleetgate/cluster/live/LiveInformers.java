@@ -97,6 +97,11 @@ public final class LiveInformers implements AutoCloseable {
         });
     }
 
+    synchronized boolean isForbidden(LiveCollection collection) {
+        Informer informer = informers.get(collection);
+        return informer != null && informer.reads().isForbidden();
+    }
+
     private Informer start(LiveCollection collection) {
         Set<ObjectKey> configs = ConcurrentHashMap.newKeySet();
         LiveObjects objects = new LiveObjects(() -> configs.forEach(listener));

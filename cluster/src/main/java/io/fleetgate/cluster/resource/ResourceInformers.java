@@ -1,15 +1,18 @@
 package io.fleetgate.cluster.resource;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.resource.WatchedResources;
 import io.fleetgate.resource.watch.StoreKey;
 import io.fleetgate.resource.watch.Watch;
+import io.fleetgate.resource.watch.Watches;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.store.Completeness;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +127,27 @@ public final class ResourceInformers implements AutoCloseable {
     /** Whether something was neither read nor failed to be yet, so that waiting a moment may help. */
     public boolean isStarting() {
         return status().stream().anyMatch(each -> each.completeness() instanceof Completeness.NotSynced);
+    }
+
+    /** What of some watches this process may not read. */
+    public List<MissingRight> missingRights(Watches watches) {
+        Set<ResourceCollection> needed = new HashSet<>();
+        for (Watch watch : watches.entries()) {
+            needed.addAll(ResourceCollection.of(watch));
+            if (watch.needsNamespaces()) {
+                needed.add(ResourceCollection.NAMESPACES);
+            }
+        }
+        return informers().stream()
+                .filter(informer -> informer.reads().isForbidden())
+                .map(CollectionInformer::collection)
+                .filter(needed::contains)
+                .map(each -> new MissingRight(
+                        MissingRight.Use.WATCH,
+                        each.resource().group(),
+                        each.resource().resource(),
+                        each.namespace()))
+                .toList();
     }
 
     @Override

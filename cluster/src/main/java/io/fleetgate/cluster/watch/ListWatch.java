@@ -34,6 +34,7 @@ public final class ListWatch<O extends Keyed> implements Runnable {
 
     private final Backoff backoff = new Backoff();
     private String resourceVersion = LIST_FIRST;
+    private volatile boolean isForbidden;
 
     /**
      * Connects nothing yet.
@@ -93,6 +94,11 @@ public final class ListWatch<O extends Keyed> implements Runnable {
     /** What failed last; empty while nothing does. */
     public String trouble() {
         return freshness.trouble();
+    }
+
+    /** Whether what failed last did so for want of a right. */
+    public boolean isForbidden() {
+        return isForbidden && !trouble().isEmpty();
     }
 
     /** Ends soon; whoever waits for an answer has to be interrupted. */
@@ -181,6 +187,7 @@ public final class ListWatch<O extends Keyed> implements Runnable {
         if (failure instanceof ReadFailure answered && answered.makesUnknown()) {
             freshness.lost(sentence);
         }
+        isForbidden = failure instanceof ReadFailure answered && answered.isForbidden();
         freshness.failed(sentence);
         keeper.failed(sentence);
         settle();

@@ -6,6 +6,7 @@ import io.fleetgate.apply.inventory.Inventory;
 import io.fleetgate.apply.status.PassResult;
 import io.fleetgate.cluster.live.ClusterReading;
 import io.fleetgate.operator.gateway.WriteGateway;
+import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,14 @@ import java.util.Optional;
 public final class Applier {
     private final WriteGateway gateway;
     private final PruneDelay delay;
+    private final Drift drift;
     private final Pause pause = new Pause();
     private final Attempts attempts = new Attempts();
     private final InventoryKeeper keeper = new InventoryKeeper(pause);
 
     /** @param quiet for how long deletions wait for more of them */
-    public Applier(WriteGateway gateway, Duration quiet) {
+    public Applier(WriteGateway gateway, Duration quiet, Counter drift) {
+        this.drift = new Drift(drift);
         this.delay = new PruneDelay(quiet, System::nanoTime);
         this.gateway = gateway;
     }
@@ -71,6 +74,6 @@ public final class Applier {
 
     private SetPass pass(Owner owner, Inventory inventory, Sender sender) {
         return new SetPass(
-                owner, inventory, sender.asLongAs(() -> keeper.isCurrent(owner, sender.cluster())), attempts);
+                owner, inventory, sender.asLongAs(() -> keeper.isCurrent(owner, sender.cluster())), attempts, drift);
     }
 }

@@ -7,6 +7,7 @@ import io.fleetgate.apply.Obstacle.Cause;
 import io.fleetgate.apply.live.LiveObject;
 import io.fleetgate.apply.write.ObjectWrite;
 import io.fleetgate.cluster.live.ClusterReading;
+import io.fleetgate.cluster.live.ServedKind;
 import io.fleetgate.operator.gateway.Outcome;
 import io.fleetgate.operator.gateway.WriteGateway;
 import io.fleetgate.store.UndecidableException;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 
 /**
@@ -24,6 +26,9 @@ import java.util.stream.Gatherers;
  * @param isCurrent asked before each write: whether the pass still rests on what is stored
  */
 record Sender(WriteGateway gateway, ClusterReading cluster, Pause pause, BooleanSupplier isCurrent) {
+    /** Quotas and admission answer 403 too; only these words tell the authorizer from them. */
+    private static final Pattern UNAUTHORIZED = Pattern.compile("is forbidden: User \"[^\"]+\" cannot \\w+ resource");
+
     /** The same, which also stops once something else holds no more. */
     Sender asLongAs(BooleanSupplier holds) {
         return new Sender(gateway, cluster, pause, () -> isCurrent.getAsBoolean() && holds.getAsBoolean());
@@ -79,7 +84,15 @@ record Sender(WriteGateway gateway, ClusterReading cluster, Pause pause, Boolean
             return new Outcome.Postponed("is left to the next pass", pause.left());
         }
         try {
-            Outcome outcome = gateway.perform(write, cluster.served(write.address(), write.version()));
+            ServedKind kind = cluster.served(write.address(), write.version());
+            Outcome outcome = gateway.perform(write, kind);
+            if (outcome instanceof Outcome.Refused refused
+                    && UNAUTHORIZED.matcher(refused.message()).find()) {
+                cluster.lacks(
+                        kind,
+                        write.address().isStatus() ? "/status" : "",
+                        write.address().namespace());
+            }
             if (outcome instanceof Outcome.Throttled(Duration retryAfter)) {
                 pause.atLeast(retryAfter);
             }

@@ -38,6 +38,7 @@ final class SetPass {
     private final Sender sender;
     private final ClusterReading cluster;
     private final Attempts attempts;
+    private final Drift drift;
     private final List<Obstacle> applies = new ArrayList<>();
     private final List<Obstacle> statuses = new ArrayList<>();
     private final List<Desired> applied = new ArrayList<>();
@@ -48,7 +49,8 @@ final class SetPass {
 
     private record Due(Desired desired, ApplyDecision decision) {}
 
-    SetPass(Owner owner, Inventory inventory, Sender sender, Attempts attempts) {
+    SetPass(Owner owner, Inventory inventory, Sender sender, Attempts attempts, Drift drift) {
+        this.drift = drift;
         this.owner = owner;
         this.inventory = inventory;
         this.sender = sender;
@@ -57,6 +59,7 @@ final class SetPass {
     }
 
     PassResult.Done run(List<Desired> desired, Optional<Sweep> recovery, PruneDelay delay) {
+        drift.passBegins();
         Wave.group(desired, Desired::address).forEach((wave, things) -> {
             apply(things);
             if (wave == Wave.DEFINITIONS) {
@@ -95,7 +98,11 @@ final class SetPass {
                 skipped++;
                 note(desired, live);
             } else {
-                refused += decision instanceof ApplyDecision.Refuse ? 1 : 0;
+                if (decision instanceof ApplyDecision.Refuse) {
+                    refused++;
+                } else {
+                    drift.differs(desired);
+                }
                 due.add(new Due(desired, decision));
             }
         }
@@ -124,6 +131,7 @@ final class SetPass {
     }
 
     private void note(Desired desired, LiveObject live) {
+        drift.isRight(desired);
         InventoryEntry entry = new InventoryEntry(desired.address(), desired.share(), live.uid());
         if (desired.share() == Share.WHOLE
                 && inventory.written(desired.address()).isEmpty()) {

@@ -10,6 +10,7 @@ import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.operator.gateway.Outcome;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.store.UndecidableException;
 import io.fleetgate.store.UnreadableObject;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,17 @@ public final class ConfigStore implements AutoCloseable {
             store.observe(config.kind(), stored);
         } else if (outcome instanceof Outcome.Deleted) {
             store.observeGone(config);
+        }
+    }
+
+    /** How many configs say that a prune waits for an approval. */
+    double pendingPrunes() {
+        try {
+            return (double) snapshot().readable().list(HapticKinds.TEMPLATE_CONFIG).stream()
+                    .filter(config -> config.status().has("pendingPrune"))
+                    .count();
+        } catch (UndecidableException e) {
+            return Double.NaN;
         }
     }
 }

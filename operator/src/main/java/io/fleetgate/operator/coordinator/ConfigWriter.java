@@ -2,6 +2,7 @@ package io.fleetgate.operator.coordinator;
 
 import io.fleetgate.apply.Address;
 import io.fleetgate.apply.Marks;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.apply.live.ClusterView;
 import io.fleetgate.apply.status.ConfigStatus;
 import io.fleetgate.apply.status.PassResult;
@@ -46,10 +47,10 @@ record ConfigWriter(ObjectKey key, Intent intent, Coordinator.Parts parts, Clust
     }
 
     /** Says what came of the pass, unless the config says something else by now; returns whether nothing is left to be said. */
-    boolean report(PassResult result, SecretReads secrets) {
+    boolean report(PassResult result, List<MissingRight> missing, SecretReads secrets) {
         Instant now = Instant.now();
         return current()
-                .flatMap(config -> ConfigStatus.after(config, result, secrets, now)
+                .flatMap(config -> ConfigStatus.after(config, result, missing, secrets, now)
                         .flatMap(status -> write(config, new Step.SetStatus(config, status, Set.of()))))
                 .isEmpty();
     }

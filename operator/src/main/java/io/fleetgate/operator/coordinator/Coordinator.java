@@ -10,7 +10,6 @@ import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.tenancy.Tenancy;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +19,7 @@ import java.util.function.Supplier;
 public final class Coordinator implements LeadershipListener {
     private final Parts parts;
     private final Settings settings;
-    private final Timer durations;
+    private final PassMeters meters;
     private volatile Optional<Term> term = Optional.empty();
 
     /**
@@ -43,8 +42,9 @@ public final class Coordinator implements LeadershipListener {
     public Coordinator(Parts parts, Settings settings, MeterRegistry registry) {
         this.parts = parts;
         this.settings = settings;
-        this.durations = Timer.builder("fleetgate.operator.config.pass")
-                .description("Time of a pass over a config: render, validate, apply, prune.")
+        this.meters = PassMeters.in(registry);
+        Gauge.builder("fleetgate.operator.prunes.refused", parts.configs()::pendingPrunes)
+                .description("Configs with a prune that waits for an approval; NaN while they are not known.")
                 .register(registry);
         Gauge.builder(
                         "fleetgate.operator.configs.failing",
@@ -56,7 +56,7 @@ public final class Coordinator implements LeadershipListener {
 
     @Override
     public void onStarted() {
-        Term next = new Term(parts, settings, durations);
+        Term next = new Term(parts, settings, meters);
         term = Optional.of(next);
         next.start();
     }

@@ -2,6 +2,7 @@ package io.fleetgate.operator.coordinator;
 
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.cluster.resource.ConfigWatches;
 import io.fleetgate.cluster.resource.ResourceInformers;
 import io.fleetgate.object.FleetObject;
@@ -51,6 +52,11 @@ final class FollowedConfigs {
         return Optional.ofNullable(followed.get(config.key()))
                 .filter(known -> known.intent().equals(Intent.of(config)))
                 .map(Followed::renderings);
+    }
+
+    /** What a config watches and the operator may not read. */
+    List<MissingRight> missingRights(Renderings renderings) {
+        return informers.missingRights(renderings.watches());
     }
 
     /** One snapshot of what a config watches; for any thread. */

@@ -1,6 +1,7 @@
 package io.fleetgate.operator.coordinator;
 
 import io.fleetgate.apply.Marks;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.apply.Owner;
 import io.fleetgate.apply.status.PassResult;
 import io.fleetgate.cluster.live.ClusterReading;
@@ -13,12 +14,14 @@ import io.fleetgate.plan.rendered.Publication;
 import io.fleetgate.redaction.SecretReads;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.UndecidableException;
+import io.micrometer.core.instrument.Counter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +34,7 @@ final class Passes {
     private final Coordinator.Settings settings;
     private final FollowedConfigs followed;
     private final LiveInformers informers;
+    private final Counter drift;
     private final Retries<ObjectKey> retries = new Retries<>();
     private final Map<ObjectKey, Kept> appliers = new ConcurrentHashMap<>();
 
@@ -40,7 +44,13 @@ final class Passes {
     /** What came of a pass, and what must not be said with it. */
     private record Finding(PassResult result, SecretReads secrets) {}
 
-    Passes(Coordinator.Parts parts, Coordinator.Settings settings, FollowedConfigs followed, LiveInformers informers) {
+    Passes(
+            Coordinator.Parts parts,
+            Coordinator.Settings settings,
+            FollowedConfigs followed,
+            LiveInformers informers,
+            Counter drift) {
+        this.drift = drift;
         this.parts = parts;
         this.settings = settings;
         this.followed = followed;
@@ -92,8 +102,11 @@ final class Passes {
                 return due.get(); // the pass that prunes reports
             }
         }
+        List<MissingRight> missing = Stream.concat(
+                        followed.missingRights(renderings).stream(), cluster.missingRights().stream())
+                .toList();
         if (!applier.pause().isPositive()
-                && writer.report(finding.result(), finding.secrets())
+                && writer.report(finding.result(), missing, finding.secrets())
                 && !finding.result().isRetried()) {
             retries.succeeded(owner.key());
             return renderings.driftInterval();
@@ -136,7 +149,8 @@ final class Passes {
                                         owner.uid(),
                                         new Applier(
                                                 parts.gateway(),
-                                                settings.interval().multipliedBy(QUIET_INTERVALS))))
+                                                settings.interval().multipliedBy(QUIET_INTERVALS),
+                                                drift)))
                 .applier();
     }
 }

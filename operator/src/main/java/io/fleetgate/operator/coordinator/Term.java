@@ -42,15 +42,15 @@ final class Term implements AutoCloseable {
     private final FollowedConfigs followed;
     private final Passes passes;
 
-    Term(Coordinator.Parts parts, Coordinator.Settings settings, Timer durations) {
+    Term(Coordinator.Parts parts, Coordinator.Settings settings, PassMeters meters) {
         KubernetesClient client = parts.clients().get();
         this.configs = parts.configs();
-        this.durations = durations;
+        this.durations = meters.durations();
         this.pace = new Restraint<>(PASSES_IN_A_ROW, settings.interval(), System::nanoTime);
         this.watched = ResourceInformers.start(client, settings.reads(), settings.policy());
         this.live = new LiveInformers(new ApiServer(client), settings.reads(), settings.tenancy(), queue::add);
         this.followed = new FollowedConfigs(settings, watched);
-        this.passes = new Passes(parts, settings, followed, live);
+        this.passes = new Passes(parts, settings, followed, live, meters.drift());
     }
 
     void start() {

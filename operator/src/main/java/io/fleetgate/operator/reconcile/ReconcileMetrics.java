@@ -67,6 +67,12 @@ public final class ReconcileMetrics {
                 "Up to which every change is known",
                 store,
                 status -> status.resourceVersion().orElse(0));
+        add(
+                kind,
+                "age.seconds",
+                "Time since it was last known to be up to date",
+                store,
+                status -> status.age().toMillis() / 1e3);
         add(kind, "lists", "Lists that were started", store, KindStatus::lists);
         add(kind, "complete", "1 while decisions may be based on it", store, status -> status.complete() ? 1 : 0);
     }

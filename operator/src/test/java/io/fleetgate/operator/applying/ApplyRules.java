@@ -154,13 +154,14 @@ public interface ApplyRules extends Staged {
 
     @Test
     default void r31SupersededBc089DriftIsRepairedAndWhatOthersAddStays() {
-        leaderOf(map("a"), map("b"));
+        Replica leader = leaderOf(map("a"), map("b"));
 
         person().patch("configmaps/a", "{data: {v: null}, metadata: {labels: {extra: mine}}}");
         person().delete("configmaps/b");
 
         edge().await(() -> value("a").equals("one") && value("b").equals("one"));
         assertThat(metadata("a").path("labels").has("extra")).isTrue();
+        assertThat(leader.metric("drift")).isEqualTo(2);
     }
 
     @Test

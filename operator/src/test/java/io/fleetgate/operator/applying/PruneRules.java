@@ -172,4 +172,15 @@ public interface PruneRules extends Staged {
 
         edge().await(() -> !metadata("a").has("ownerReferences"));
     }
+
+    @Test
+    default void aPruneThatWaitsIsMeasuredAndAnotherRenderingIsNoDrift() {
+        Replica leader = leaderOf(map("a"));
+        assertThat(leader.metric("prunes.refused")).isZero();
+
+        edge().store(map("b"));
+
+        edge().await(() -> leader.metric("prunes.refused") == 1);
+        assertThat(leader.metric("drift")).isZero();
+    }
 }

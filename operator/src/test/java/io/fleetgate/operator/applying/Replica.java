@@ -112,6 +112,16 @@ public final class Replica implements AutoCloseable {
         return metrics.get("fleetgate.operator.config.pass").timer().count();
     }
 
+    /** The value of a counter or gauge of the operator. */
+    double metric(String name) {
+        return metrics.get("fleetgate.operator." + name)
+                .meter()
+                .measure()
+                .iterator()
+                .next()
+                .getValue();
+    }
+
     /** Whether it has heard of a generation of some config. */
     boolean knows(ObjectKey config, long generation) {
         Snapshot now = configs.snapshot();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.apply.Checksum;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.apply.Share;
 import io.fleetgate.apply.decision.PrunePlan;
 import io.fleetgate.apply.inventory.Inventory;
@@ -45,9 +46,9 @@ public final class ConfigStatus {
 
     /** The whole status, in which a condition that flips has no time yet; empty where it is stored already. */
     public static Optional<ObjectNode> after(
-            FleetObject<?> config, PassResult result, SecretReads secrets, Instant now) {
-        Redaction redaction = secrets.redaction(said -> new ConfigStatus(config, said).write(result, now));
-        ObjectNode status = new ConfigStatus(config, redaction).write(result, now);
+            FleetObject<?> config, PassResult result, List<MissingRight> missing, SecretReads secrets, Instant now) {
+        Redaction redaction = secrets.redaction(said -> new ConfigStatus(config, said).write(result, missing, now));
+        ObjectNode status = new ConfigStatus(config, redaction).write(result, missing, now);
         JsonNode stored = config.status();
         boolean isStored = FIELDS.stream()
                         .allMatch(field -> Checksum.of(status.path(field)).equals(Checksum.of(stored.path(field))))
@@ -68,7 +69,7 @@ public final class ConfigStatus {
                 : redacted;
     }
 
-    private ObjectNode write(PassResult result, Instant now) {
+    private ObjectNode write(PassResult result, List<MissingRight> missing, Instant now) {
         status.put("observedGeneration", config.metadata().generation());
         Stream.of("lastValidated", "inventory")
                 .filter(config.status()::has)
@@ -82,7 +83,7 @@ public final class ConfigStatus {
                 status.put("validationStatus", "Unknown").put("validationMessage", said(why));
             case PassResult.Done done -> write(done, now);
         }
-        status.set("conditions", new PassConditions(config, redaction).of(result));
+        status.set("conditions", new PassConditions(config, redaction).of(result, missing));
         return status;
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.apply.MissingRight;
 import io.fleetgate.apply.Obstacle;
 import io.fleetgate.apply.Obstacle.Cause;
 import io.fleetgate.apply.decision.PrunePlan;
@@ -21,14 +22,16 @@ record PassConditions(FleetObject<?> config, Redaction redaction) {
     private static final String STATUS_PATCHED = "StatusPatched";
     private static final String PRUNED = "Pruned";
     private static final String RECOVERED = "InventoryRecovered";
+    private static final String FORBIDDEN = "Forbidden";
 
-    ArrayNode of(PassResult result) {
+    ArrayNode of(PassResult result, List<MissingRight> missing) {
         ArrayNode conditions = JsonNodeFactory.instance.arrayNode();
         states(result).forEach(state -> conditions.add(json(state)));
         Optional<Sweep> recovery = result instanceof PassResult.Done done ? done.recovery() : Optional.empty();
         recovery.<JsonNode>map(sweep -> json(recovered(sweep)))
                 .or(() -> stored(RECOVERED))
                 .ifPresent(conditions::add);
+        forbidden(missing).map(this::json).ifPresent(conditions::add);
         return conditions;
     }
 
@@ -47,6 +50,23 @@ record PassConditions(FleetObject<?> config, Redaction redaction) {
                                         missing.why() + "; to approve: " + missing.command())
                                 : state(PRUNED, done.prunes()));
         };
+    }
+
+    /** Absent of a config that has never lacked a right. */
+    private Optional<ConditionState> forbidden(List<MissingRight> missing) {
+        List<String> lines = missing.stream()
+                .map(MissingRight::valuesLine)
+                .distinct()
+                .sorted()
+                .toList();
+        return lines.isEmpty()
+                ? stored(FORBIDDEN).map(_ -> fails(FORBIDDEN, "Permitted", ""))
+                : Optional.of(new ConditionState(
+                        FORBIDDEN,
+                        ConditionState.Status.TRUE,
+                        FORBIDDEN,
+                        redaction.text("the operator lacks a right; have this added to the values of the chart: "
+                                + FirstFew.of(lines))));
     }
 
     private List<ConditionState> nothingDone(String reason, String why) {
