@@ -48,34 +48,36 @@ final class Judgement {
     }
 
     <S> void created(KindRules<S> rules, FleetObject<S> object) {
-        rules.objectRules().forEach(each -> ask(modes.apply(each.rule()), each.check(), object));
-        rules.createRules().forEach(each -> ask(modes.apply(each.rule()), each.check(), object));
-        rules.advice().forEach(each -> ask(modes.apply(each.rule()), over(each.check()), object));
+        rules.objectRules().forEach(each -> ask(each.rule(), each.check(), object));
+        rules.createRules().forEach(each -> ask(each.rule(), each.check(), object));
+        rules.advice().forEach(each -> ask(each.rule(), over(each.check()), object));
     }
 
     /** What was wrong before does not deny; advice, which is about the spec, denies no update that leaves the spec alone. */
     <S> void updated(KindRules<S> rules, FleetObject<S> before, FleetObject<S> after) {
         Mode strictestAdvice = before.spec().equals(after.spec()) ? Mode.WARN : Mode.ENFORCE;
-        rules.objectRules().forEach(each -> ask(modes.apply(each.rule()), each.check(), before, after));
+        rules.objectRules().forEach(each -> ask(each.rule(), Mode.ENFORCE, each.check(), before, after));
         for (Named<UpdateRule<S>> each : rules.updateRules()) {
             Mode mode = modes.apply(each.rule());
-            weigh(mode, () -> each.check().check(before, after, problem -> report(mode, problem)));
+            weigh(mode, () -> each.check().check(before, after, problem -> report(each.rule(), mode, problem)));
         }
-        rules.advice()
-                .forEach(each ->
-                        ask(modes.apply(each.rule()).atMost(strictestAdvice), over(each.check()), before, after));
+        rules.advice().forEach(each -> ask(each.rule(), strictestAdvice, over(each.check()), before, after));
     }
 
     /** A deletion is never denied for what holds the object. */
     void deleted(FleetObject<?> before) {
         Mode mode = modes.apply(Rule.STAYS_TERMINATING).atMost(Mode.WARN);
-        weigh(mode, () -> DeletionAdvice.check(overlay, before, problem -> report(mode, problem)));
+        weigh(
+                mode,
+                () -> DeletionAdvice.check(overlay, before, problem -> report(Rule.STAYS_TERMINATING, mode, problem)));
     }
 
     /** Asks a rule that says by itself which of its problems deny. */
     void consult(Rule rule, Supplier<Stream<Problem>> question) {
         Mode mode = modes.apply(rule);
-        weigh(mode, () -> question.get().forEach(problem -> report(problem.isError() ? mode : Mode.WARN, problem)));
+        weigh(
+                mode,
+                () -> question.get().forEach(problem -> report(rule, problem.isError() ? mode : Mode.WARN, problem)));
     }
 
     /** What a change does to targets. A deletion is denied for nothing of that but its blast radius. */
@@ -85,13 +87,14 @@ final class Judgement {
         weigh(
                 blastRadius,
                 () -> effect.blastRadius(radius)
-                        .forEach(problem -> report(problem.isError() ? blastRadius : Mode.WARN, problem)));
+                        .forEach(problem ->
+                                report(Rule.BLAST_RADIUS, problem.isError() ? blastRadius : Mode.WARN, problem)));
         weigh(
                 strictestConsequence().atMost(strictest),
                 () -> effect.consequences().forEach(consequence -> {
                     Mode mode = modes.apply(consequence.rule()).atMost(strictest);
                     if (mode != Mode.OFF && !isSaid(consequence, effect.change())) {
-                        report(mode, consequence.problem());
+                        report(consequence.rule(), mode, consequence.problem());
                     }
                 }));
     }
@@ -126,17 +129,20 @@ final class Judgement {
         return new Verdict.Allowed(List.copyOf(warnings));
     }
 
-    private <S> void ask(Mode mode, ObjectRule<S> check, FleetObject<S> object) {
-        weigh(mode, () -> check.check(object, problem -> report(mode, problem)));
+    private <S> void ask(Rule rule, ObjectRule<S> check, FleetObject<S> object) {
+        Mode mode = modes.apply(rule);
+        weigh(mode, () -> check.check(object, problem -> report(rule, mode, problem)));
     }
 
-    private <S> void ask(Mode mode, ObjectRule<S> check, FleetObject<S> before, FleetObject<S> after) {
+    private <S> void ask(Rule rule, Mode strictest, ObjectRule<S> check, FleetObject<S> before, FleetObject<S> after) {
+        Mode mode = modes.apply(rule).atMost(strictest);
         Ratchet<S> ratchet = new Ratchet<>(check, before, after);
         weigh(
                 mode,
                 () -> check.check(
                         after,
-                        problem -> report(mode == Mode.ENFORCE && ratchet.holds(problem) ? Mode.WARN : mode, problem)));
+                        problem -> report(
+                                rule, mode == Mode.ENFORCE && ratchet.holds(problem) ? Mode.WARN : mode, problem)));
     }
 
     private <S> ObjectRule<S> over(Advice<S> advice) {
@@ -166,8 +172,8 @@ final class Judgement {
         }
     }
 
-    private void report(Mode mode, Problem problem) {
-        Problem weighed = mode.weigh(problem);
+    private void report(Rule rule, Mode mode, Problem problem) {
+        Problem weighed = mode.weigh(problem).foundBy(rule.wireName());
         (weighed.isError() ? errors : warnings).add(weighed);
     }
 }

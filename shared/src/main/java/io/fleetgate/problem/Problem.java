@@ -9,15 +9,17 @@ import java.util.List;
  * @param message what was wrong, one sentence, without the object's name; several lines only where it is somebody else's
  * @param fix what to do, one sentence; empty only where the message is somebody else's and says so itself
  * @param approve the digest by which an annotation lets the change pass all the same; empty where nothing does
+ * @param rule the name of the rule of admission that has found it; empty for whatever else has
  */
-public record Problem(Severity severity, String path, Reason reason, String message, String fix, String approve) {
+public record Problem(
+        Severity severity, String path, Reason reason, String message, String fix, String approve, String rule) {
 
     public static Problem error(String path, Reason reason, String message, String fix) {
-        return new Problem(Severity.ERROR, path, reason, message, fix, "");
+        return new Problem(Severity.ERROR, path, reason, message, fix, "", "");
     }
 
     public static Problem warning(String path, Reason reason, String message, String fix) {
-        return new Problem(Severity.WARNING, path, reason, message, fix, "");
+        return new Problem(Severity.WARNING, path, reason, message, fix, "", "");
     }
 
     /** A warning for a field that the object's kind does not have; often a typing mistake that widens a selector. */
@@ -31,17 +33,22 @@ public record Problem(Severity severity, String path, Reason reason, String mess
 
     /** The same problem, said without stopping the object. */
     public Problem asWarning() {
-        return new Problem(Severity.WARNING, path, reason, message, fix, approve);
+        return new Problem(Severity.WARNING, path, reason, message, fix, approve, rule);
     }
 
     /** The same problem, stopping the object. */
     public Problem asError() {
-        return new Problem(Severity.ERROR, path, reason, message, fix, approve);
+        return new Problem(Severity.ERROR, path, reason, message, fix, approve, rule);
     }
 
     /** The same problem, with the digest that approves it. */
     public Problem approvedBy(String digest) {
-        return new Problem(severity, path, reason, message, fix, digest);
+        return new Problem(severity, path, reason, message, fix, digest, rule);
+    }
+
+    /** The same problem, as one of a rule. */
+    public Problem foundBy(String ruleName) {
+        return new Problem(severity, path, reason, message, fix, approve, ruleName);
     }
 
     /** Where and what, without what to do about it: {@code spec.uniqueName: what was wrong}. */

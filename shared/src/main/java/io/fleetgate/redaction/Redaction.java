@@ -61,7 +61,8 @@ public final class Redaction {
                 problem.reason(),
                 text(problem.message()),
                 text(problem.fix()),
-                problem.approve());
+                problem.approve(),
+                problem.rule());
     }
 
     /** An object with every text in it redacted, the names of fields too; of a Secret, all values of whatever length. */

@@ -15,6 +15,7 @@ import io.fleetgate.webhook.dryrun.PlanMemory;
 import io.fleetgate.webhook.explain.ExplainRoutes;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.health.HealthRoutes;
+import io.fleetgate.webhook.health.StatusRoute;
 import io.fleetgate.webhook.http.BodyReader;
 import io.fleetgate.webhook.http.Deadlines;
 import io.fleetgate.webhook.http.WebServer;
@@ -72,7 +73,8 @@ final class Webhook implements AutoCloseable {
         this.judges = new WatchedJudges(sources.watched(), config.scope(), haproxy(config.haproxy()));
         Feed feed = sources.feed();
         KindCatalog kinds = new KindCatalog(Sources.KINDS);
-        HealthRoutes health = new HealthRoutes(this::missing, this::notices);
+        Consumer<RoutesConfig> health =
+                new HealthRoutes(this::missing, this::notices).andThen(new StatusRoute(this::missing, tls::current));
         Metrics metrics = new Metrics();
         StoreMetrics.addTo(
                 metrics, feed, config.tenants().tenancy() instanceof Tenancy.Multi ? Sources.KINDS : Sources.FLEET);

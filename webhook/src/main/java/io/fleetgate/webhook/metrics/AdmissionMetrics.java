@@ -1,7 +1,11 @@
 package io.fleetgate.webhook.metrics;
 
+import io.fleetgate.admission.Verdict;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.object.Kind;
+import io.fleetgate.policy.Rule;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.templating.test.Outcome;
 import io.fleetgate.webhook.validate.AdmissionObserver;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -10,9 +14,13 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the answers of {@code /validate}; everything is looked up before the first request, so that one costs nothing. */
@@ -30,11 +38,15 @@ public final class AdmissionMetrics implements AdmissionObserver {
     private final Map<GroupKind, Map<Outcome, Counter>> counters = new HashMap<>();
     private final Map<Outcome, Counter> others;
     private final Timer durations;
+    private final Map<String, Counter> denials;
+    private final Map<String, Counter> warnings;
 
     /** Counters for the kinds; every other kind is counted as one. */
     public AdmissionMetrics(Metrics metrics, Collection<Kind<?>> kinds) {
         MeterRegistry registry = metrics.registry();
         kinds.forEach(kind -> counters.put(kind.groupKind(), outcomes(registry, kind.name())));
+        this.denials = byRule(registry, "denied");
+        this.warnings = byRule(registry, "warned");
         this.others = outcomes(registry, "other");
         this.durations = Timer.builder("fleetgate.admission.duration")
                 .description("Time from the head of a request to its answer.")
@@ -50,6 +62,36 @@ public final class AdmissionMetrics implements AdmissionObserver {
             counter.increment();
         }
         durations.record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public void judged(Verdict verdict) {
+        if (verdict instanceof Verdict.Denied denied) {
+            count(denied.problems(), denials);
+        }
+        count(verdict.warnings(), warnings);
+    }
+
+    private static void count(List<Problem> problems, Map<String, Counter> byRule) {
+        if (!problems.isEmpty()) {
+            problems.stream()
+                    .map(Problem::rule)
+                    .distinct()
+                    .map(byRule::get)
+                    .filter(Objects::nonNull)
+                    .forEach(Counter::increment);
+        }
+    }
+
+    private static Map<String, Counter> byRule(MeterRegistry registry, String verdict) {
+        return Stream.concat(Stream.of(Rule.values()).map(Rule::wireName), Stream.of(""))
+                .collect(Collectors.toMap(
+                        rule -> rule,
+                        rule -> Counter.builder("fleetgate.admission.rule.requests")
+                                .description("Admission requests that a rule has denied or warned of.")
+                                .tag("rule", rule.isEmpty() ? "other" : rule)
+                                .tag("verdict", verdict)
+                                .register(registry)));
     }
 
     private static Map<Outcome, Counter> outcomes(MeterRegistry registry, String kind) {

@@ -1,10 +1,10 @@
 package io.fleetgate.webhook.validate;
 
+import io.fleetgate.admission.Verdict;
 import io.fleetgate.object.GroupKind;
 import org.jspecify.annotations.Nullable;
 
 /** Learns of every answer of {@code /validate}, once each; called on the way of the answer, so it never waits. */
-@FunctionalInterface
 public interface AdmissionObserver {
 
     /**
@@ -14,6 +14,9 @@ public interface AdmissionObserver {
      * @param nanos from the head of the request to the answer
      */
     void answered(@Nullable GroupKind kind, Outcome outcome, long nanos);
+
+    /** The verdict in an answer that has one. */
+    void judged(Verdict verdict);
 
     /** What the caller was told. */
     enum Outcome {

@@ -1,6 +1,6 @@
 package io.fleetgate.webhook.validate;
 
-import io.fleetgate.object.GroupKind;
+import io.fleetgate.admission.Verdict;
 import io.fleetgate.webhook.http.Deadlines;
 import io.fleetgate.webhook.http.ErrorCode;
 import io.fleetgate.webhook.http.ProblemDocument;
@@ -9,6 +9,7 @@ import io.fleetgate.webhook.validate.AdmissionObserver.Outcome;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpVersion;
@@ -16,7 +17,6 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,14 +33,21 @@ final class Exchange implements Deadlines.Watched {
     private final Callback callback;
     private final long deadlineNanos;
     private final AdmissionObserver observer;
+    private final AnswerLog log;
     private final Thread thread = Thread.currentThread();
     private final AtomicBoolean answered = new AtomicBoolean();
 
     private volatile boolean bodyRead;
-    private volatile String uid = "";
-    private volatile @Nullable GroupKind kind;
+    private volatile Optional<AdmissionRequest> asked = Optional.empty();
 
-    Exchange(Request request, Response response, Callback callback, long deadlineNanos, AdmissionObserver observer) {
+    Exchange(
+            Request request,
+            Response response,
+            Callback callback,
+            long deadlineNanos,
+            AdmissionObserver observer,
+            AnswerLog log) {
+        this.log = log;
         this.request = request;
         this.response = response;
         this.callback = callback;
@@ -58,19 +65,23 @@ final class Exchange implements Deadlines.Watched {
     }
 
     void read(AdmissionRequest review) {
-        uid = review.uid();
-        kind = review.groupKind();
+        asked = Optional.of(review);
     }
 
     String uid() {
-        return uid;
+        return asked.map(AdmissionRequest::uid).orElse("");
     }
 
     /** Answers with an AdmissionReview, unless the deadline was faster. */
-    void answer(byte[] review, Outcome outcome) {
+    void answer(Verdict verdict) {
+        byte[] review = ReviewWriter.write(uid(), verdict);
         if (answered.compareAndSet(false, true)) {
-            tell(outcome);
+            tell(verdict instanceof Verdict.Allowed ? Outcome.ALLOWED : Outcome.DENIED);
+            observer.judged(verdict);
             write(200, "application/json", review);
+            if (verdict instanceof Verdict.Denied denied) {
+                asked.ifPresent(each -> log.denied(each, denied.problems()));
+            }
         } else {
             awaitInterrupt();
         }
@@ -100,7 +111,7 @@ final class Exchange implements Deadlines.Watched {
                     bodyRead
                             ? ErrorCode.DEADLINE_EXCEEDED
                                     .problem("the decision was not finished in time; failurePolicy decides")
-                                    .withUid(uid)
+                                    .withUid(uid())
                             : ErrorCode.REQUEST_TIMEOUT.problem("the body did not arrive in time"));
             stopWaiting();
         }
@@ -130,7 +141,10 @@ final class Exchange implements Deadlines.Watched {
     }
 
     private void tell(Outcome outcome) {
-        observer.answered(kind, outcome, System.nanoTime() - request.getHeadersNanoTime());
+        observer.answered(
+                asked.map(AdmissionRequest::groupKind).orElse(null),
+                outcome,
+                System.nanoTime() - request.getHeadersNanoTime());
     }
 
     private void write(ProblemDocument problem) {
@@ -139,6 +153,7 @@ final class Exchange implements Deadlines.Watched {
             response.getHeaders().put(HttpHeader.CONNECTION, "close");
         }
         write(problem.status(), ProblemDocument.MEDIA_TYPE, problem.toJson());
+        asked.ifPresent(each -> log.undecided(each, problem));
     }
 
     private void write(int status, String contentType, byte[] body) {

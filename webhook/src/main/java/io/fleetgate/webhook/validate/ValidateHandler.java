@@ -1,6 +1,5 @@
 package io.fleetgate.webhook.validate;
 
-import io.fleetgate.admission.Verdict;
 import io.fleetgate.object.KindCatalog;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Snapshot;
@@ -13,7 +12,6 @@ import io.fleetgate.webhook.http.ErrorCode;
 import io.fleetgate.webhook.http.ProblemDocument;
 import io.fleetgate.webhook.http.ProblemException;
 import io.fleetgate.webhook.http.TimeAllowance;
-import io.fleetgate.webhook.validate.AdmissionObserver.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -47,6 +45,7 @@ public final class ValidateHandler extends Handler.Wrapper {
     private final Duration limit;
     private final Duration consequenceLimit;
     private final AdmissionObserver observer;
+    private final AnswerLog log = new AnswerLog();
 
     /**
      * A handler.
@@ -85,8 +84,8 @@ public final class ValidateHandler extends Handler.Wrapper {
             return super.handle(request, response, callback);
         }
         Duration budget = CallerTimeout.budget(request.getHttpURI().getQuery(), limit);
-        Exchange exchange =
-                new Exchange(request, response, callback, request.getHeadersNanoTime() + budget.toNanos(), observer);
+        Exchange exchange = new Exchange(
+                request, response, callback, request.getHeadersNanoTime() + budget.toNanos(), observer, log);
         deadlines.watch(exchange);
         try {
             answer(exchange);
@@ -122,10 +121,7 @@ public final class ValidateHandler extends Handler.Wrapper {
             AdmissionRequest review = reader.read(body, watched::judges);
             exchange.read(review);
             AnswerTime time = new TimeAllowance(exchange.deadlineNanos() - ANSWER_NANOS);
-            Verdict verdict = admission.decide(review, feed.get(), watched, allowance(exchange), time);
-            exchange.answer(
-                    ReviewWriter.write(review.uid(), verdict),
-                    verdict instanceof Verdict.Allowed ? Outcome.ALLOWED : Outcome.DENIED);
+            exchange.answer(admission.decide(review, feed.get(), watched, allowance(exchange), time));
         }
     }
 
