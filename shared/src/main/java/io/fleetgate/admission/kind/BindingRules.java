@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.ObjectReference;
 import io.fleetgate.api.solar.RegistryBindingSpec;
 import io.fleetgate.api.solar.ReleaseBindingSpec;
@@ -12,6 +13,9 @@ import java.util.function.Consumer;
 
 /** Rules of the two kinds that bind something to a Target. */
 final class BindingRules {
+    private static final Twin ONE_TARGET =
+            FieldRules.sameNamespaceTwin("spec.targetRef.namespace", "spec.targetNamespace");
+
     private BindingRules() {}
 
     static KindRules<ReleaseBindingSpec> releaseBinding() {
@@ -19,7 +23,8 @@ final class BindingRules {
                 .always(
                         Rule.CONTRADICTORY_REFERENCES,
                         (binding, problems) -> oneTarget(
-                                binding.spec().targetRef(), binding.spec().targetNamespace(), problems))
+                                binding.spec().targetRef(), binding.spec().targetNamespace(), problems),
+                        ONE_TARGET)
                 .reference("spec.targetRef", SolarKinds.TARGET, References::target)
                 .reference("spec.releaseRef", SolarKinds.RELEASE, References::release)
                 .build();
@@ -30,7 +35,8 @@ final class BindingRules {
                 .always(
                         Rule.CONTRADICTORY_REFERENCES,
                         (binding, problems) -> oneTarget(
-                                binding.spec().targetRef(), binding.spec().targetNamespace(), problems))
+                                binding.spec().targetRef(), binding.spec().targetNamespace(), problems),
+                        ONE_TARGET)
                 .reference("spec.targetRef", SolarKinds.TARGET, References::boundTarget)
                 .reference("spec.registryRef", SolarKinds.REGISTRY, References::boundRegistry)
                 .build();

@@ -1,11 +1,13 @@
 package io.fleetgate.admission.kind;
 
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.LabelSelector;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.problem.Reason;
 import io.fleetgate.selector.ParsedSelector;
 import io.fleetgate.selector.SelectorParser;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Rules about one field that several kinds share. */
@@ -34,5 +36,19 @@ final class FieldRules {
                     "says " + nested + ", but " + flatPath + " says " + flat,
                     "keep one of the two"));
         }
+    }
+
+    static Twin[] requiredTwins(String... paths) {
+        return Stream.of(paths)
+                .map(path -> Twin.of(Twin.text(path) + " != ''", "must be set; give it a value", path))
+                .toArray(Twin[]::new);
+    }
+
+    static Twin sameNamespaceTwin(String nestedPath, String flatPath) {
+        return Twin.of(
+                "%1$s == '' || %2$s in ['', string(%1$s)]".formatted(Twin.text(nestedPath), Twin.text(flatPath)),
+                "differs from " + flatPath + "; keep one of the two",
+                nestedPath,
+                flatPath);
     }
 }

@@ -1,5 +1,6 @@
 package io.fleetgate.admission.kind;
 
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.problem.Problem;
@@ -38,5 +39,19 @@ final class FirstUniqueName {
                     PrintableText.quoted(name) + " cannot be the name of an object on a target",
                     "choose a DNS label: it can never be changed again"));
         }
+    }
+
+    static Twin[] twins() {
+        String name = Twin.text(PATH);
+        String unlessFirst = Twin.before(name) + " != '' || " + name + " == '' || ";
+        return new Twin[] {
+            new Twin(
+                    unlessFirst + Twin.before(Twin.text("status.effectiveUniqueName")) + " in ['', string(" + name
+                            + ")]",
+                    PATH + ": moves the identity on targets; use status.effectiveUniqueName to keep what is deployed"),
+            new Twin(
+                    unlessFirst + name + Twin.IS_DNS_LABEL,
+                    PATH + ": cannot be the name of an object on a target; choose a DNS label")
+        };
     }
 }

@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.ReferenceGrantSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FleetObject;
@@ -10,6 +11,7 @@ import io.fleetgate.policy.Rule;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.problem.Reason;
 import io.fleetgate.store.Snapshot;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -23,7 +25,13 @@ final class GrantRules {
 
     static KindRules<ReferenceGrantSpec> of() {
         return KindRules.of(SolarKinds.REFERENCE_GRANT)
-                .advice(Rule.NO_EFFECT, GrantRules::effect)
+                .advice(
+                        Rule.NO_EFFECT,
+                        GrantRules::effect,
+                        notEmpty("spec.from"),
+                        notEmpty("spec.to"),
+                        known("spec.from"),
+                        known("spec.to"))
                 .build();
     }
 
@@ -51,5 +59,19 @@ final class GrantRules {
                     "group and kind name nothing that refers or is referred to here",
                     "write them exactly, without wildcards, such as " + SolarKinds.GROUP + " and Target"));
         }
+    }
+
+    private static Twin notEmpty(String list) {
+        return Twin.of("$.?" + list + ".orValue([]).size() > 0", "is empty, so nothing is granted; list entries", list);
+    }
+
+    private static Twin known(String list) {
+        List<String> kinds =
+                SolarKinds.ALL.stream().map(kind -> "'" + kind.name() + "'").toList();
+        return new Twin(
+                "$.?%s.orValue([]).all(i, entry, entry.?group.orValue('') == '%s' && entry.?kind.orValue('') in %s || $old.?%s[?i] == optional.of(entry))"
+                        .formatted(list, SolarKinds.GROUP, kinds, list),
+                list
+                        + ": group and kind name nothing that refers or is referred to here; write them exactly, without wildcards");
     }
 }

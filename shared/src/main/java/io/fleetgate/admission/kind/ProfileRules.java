@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.ProfileSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FleetObject;
@@ -15,6 +16,15 @@ import java.util.function.Consumer;
 
 /** Rules of Profiles: a selector that can be evaluated, and a release to roll out. */
 final class ProfileRules {
+    private static final Twin RELEASE = Twin.of(
+            Twin.text("spec.releaseRef.name") + " != ''",
+            "names no release, so the Profile binds nothing; name the Release to roll out",
+            "spec.releaseRef.name");
+    private static final Twin SELECTION = Twin.of(
+            "$.?spec.targetSelector.matchLabels.orValue({}).size() + $.?spec.targetSelector.matchExpressions.orValue([]).size() > 0",
+            "selects every target in reach; add matchLabels unless the whole fleet is meant",
+            "spec.targetSelector");
+
     private ProfileRules() {}
 
     static KindRules<ProfileSpec> of() {
@@ -22,10 +32,11 @@ final class ProfileRules {
                 .always(
                         Rule.VALID_SELECTOR,
                         (profile, problems) -> FieldRules.validSelector(
-                                profile.spec().targetSelector(), "spec.targetSelector", problems))
-                .advice(Rule.NO_EFFECT, ProfileRules::release)
+                                profile.spec().targetSelector(), "spec.targetSelector", problems),
+                        SelectorTwins.at("spec.targetSelector"))
+                .advice(Rule.NO_EFFECT, ProfileRules::release, RELEASE)
                 .reference("spec.releaseRef", SolarKinds.RELEASE, ProfileSelection::release)
-                .advice(Rule.SELECTS_EVERYTHING, ProfileRules::selection)
+                .advice(Rule.SELECTS_EVERYTHING, ProfileRules::selection, SELECTION)
                 .build();
     }
 

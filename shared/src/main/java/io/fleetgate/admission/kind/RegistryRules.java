@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.RegistrySpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FleetObject;
@@ -19,13 +20,27 @@ import java.util.function.Consumer;
  * a host.
  */
 final class RegistryRules {
+    private static final Twin FLAVOR = Twin.of(
+            Twin.text("spec.webhookPath") + " == '' || " + Twin.text("spec.flavor") + " != ''",
+            "must be set because spec.webhookPath is; name the registry's flavor, such as zot, or remove webhookPath",
+            "spec.flavor");
+    private static final Twin INTERVAL = Twin.of(
+            "%1$s == '' || %1$s.matches('^[+]?(([0-9]+([.][0-9]*)?|[.][0-9]+)([numµμ]?s|m|h))+$') && duration(%1$s) > duration('0s')"
+                    .formatted(Twin.text("spec.scanInterval")),
+            "is not a duration greater than zero; write one such as 30s, 5m or 1h30m",
+            "spec.scanInterval");
+    private static final Twin HOSTNAME = Twin.of(
+            "!" + Twin.text("spec.hostname") + ".contains('@')",
+            "carries a user name or a password; write the host alone",
+            "spec.hostname");
+
     private RegistryRules() {}
 
     static KindRules<RegistrySpec> of() {
         return KindRules.of(SolarKinds.REGISTRY)
-                .always(Rule.REGISTRY_FLAVOR, RegistryRules::flavor)
-                .always(Rule.REGISTRY_SCAN_INTERVAL, RegistryRules::interval)
-                .always(Rule.REGISTRY_HOSTNAME, RegistryRules::hostname)
+                .always(Rule.REGISTRY_FLAVOR, RegistryRules::flavor, FLAVOR)
+                .always(Rule.REGISTRY_SCAN_INTERVAL, RegistryRules::interval, INTERVAL)
+                .always(Rule.REGISTRY_HOSTNAME, RegistryRules::hostname, HOSTNAME)
                 .build();
     }
 

@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.FleetObject;
@@ -15,17 +16,33 @@ import java.util.function.Consumer;
 /** Rules of Releases: what they refer to, and the identity that they claim on targets. */
 final class ReleaseRules {
     private static final String UNIQUE_NAME = "spec.uniqueName";
+    private static final String USE_A_LABEL =
+            "use 1 to 63 of a-z, 0-9 and '-', beginning and ending with a letter or digit";
+    private static final String KEEP = "keep the value, or create another Release";
+    private static final Twin CREATED_NAME = new Twin(
+            Twin.text(UNIQUE_NAME) + " == '' || " + Twin.text(UNIQUE_NAME) + Twin.IS_DNS_LABEL,
+            UNIQUE_NAME + ": cannot be the name of an object on a target; " + USE_A_LABEL);
+    private static final Twin NAME_STAYS = new Twin(
+            Twin.before(Twin.text(UNIQUE_NAME)) + " == '' || " + Twin.isUnchanged(UNIQUE_NAME),
+            UNIQUE_NAME + ": is immutable once set; " + KEEP);
 
     private ReleaseRules() {}
 
     static KindRules<ReleaseSpec> of() {
         return KindRules.of(SolarKinds.RELEASE)
-                .always(Rule.REQUIRED_FIELDS, ReleaseRules::componentVersion)
-                .always(Rule.CONTRADICTORY_REFERENCES, ReleaseRules::oneNamespace)
-                .always(Rule.VALID_SELECTOR, ReleaseRules::antiAffinity)
-                .onCreate(Rule.UNIQUE_NAME_FORMAT, ReleaseRules::createdName)
-                .onUpdate(Rule.IMMUTABLE_UNIQUE_NAME, ReleaseRules::uniqueNameStays)
-                .onUpdate(Rule.FIRST_UNIQUE_NAME, FirstUniqueName::check)
+                .always(
+                        Rule.REQUIRED_FIELDS,
+                        ReleaseRules::componentVersion,
+                        FieldRules.requiredTwins("spec.componentVersionRef.name"))
+                .always(
+                        Rule.CONTRADICTORY_REFERENCES,
+                        ReleaseRules::oneNamespace,
+                        FieldRules.sameNamespaceTwin(
+                                "spec.componentVersionRef.namespace", "spec.componentVersionNamespace"))
+                .always(Rule.VALID_SELECTOR, ReleaseRules::antiAffinity, SelectorTwins.at("spec.antiAffinity"))
+                .onCreate(Rule.UNIQUE_NAME_FORMAT, ReleaseRules::createdName, CREATED_NAME)
+                .onUpdate(Rule.IMMUTABLE_UNIQUE_NAME, ReleaseRules::uniqueNameStays, NAME_STAYS)
+                .onUpdate(Rule.FIRST_UNIQUE_NAME, FirstUniqueName::check, FirstUniqueName.twins())
                 .reference("spec.componentVersionRef", SolarKinds.COMPONENT_VERSION, References::componentVersion)
                 .build();
     }
@@ -55,7 +72,7 @@ final class ReleaseRules {
                     UNIQUE_NAME,
                     Reason.INVALID,
                     PrintableText.quoted(uniqueName) + " cannot be the name of an object on a target",
-                    "use 1 to 63 of a-z, 0-9 and '-', beginning and ending with a letter or digit"));
+                    USE_A_LABEL));
         }
     }
 
@@ -70,7 +87,7 @@ final class ReleaseRules {
                     UNIQUE_NAME,
                     Reason.IMMUTABLE,
                     "is immutable once set: " + PrintableText.quoted(old) + " " + what,
-                    "keep the value, or create another Release"));
+                    KEEP));
         }
     }
 }

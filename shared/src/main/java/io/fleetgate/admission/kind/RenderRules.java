@@ -2,6 +2,7 @@ package io.fleetgate.admission.kind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.RenderBindingSpec;
 import io.fleetgate.api.solar.RenderTaskSpec;
@@ -13,6 +14,8 @@ import io.fleetgate.problem.Reason;
 import io.fleetgate.rollout.reference.References;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Rules of the kinds that rendering is recorded in. */
 final class RenderRules {
@@ -22,20 +25,30 @@ final class RenderRules {
 
     static KindRules<RenderTaskSpec> task() {
         return KindRules.of(SolarKinds.RENDER_TASK)
-                .onUpdate(Rule.IMMUTABLE_RENDERER_CONFIG, RenderRules::rendererConfigStays)
+                .onUpdate(Rule.IMMUTABLE_RENDERER_CONFIG, RenderRules::rendererConfigStays, textsStay())
                 .build();
     }
 
     static KindRules<RenderArtifactSpec> artifact() {
         return KindRules.of(SolarKinds.RENDER_ARTIFACT)
-                .always(Rule.REQUIRED_FIELDS, RenderRules::completeArtifact)
+                .always(
+                        Rule.REQUIRED_FIELDS,
+                        RenderRules::completeArtifact,
+                        FieldRules.requiredTwins("spec.baseURL", "spec.repository", "spec.tag", "spec.renderTaskRef"))
                 .reference("spec.registryRef", SolarKinds.REGISTRY, References::artifactRegistry)
                 .build();
     }
 
     static KindRules<RenderBindingSpec> binding() {
         return KindRules.of(SolarKinds.RENDER_BINDING)
-                .always(Rule.REQUIRED_FIELDS, RenderRules::completeBinding)
+                .always(
+                        Rule.REQUIRED_FIELDS,
+                        RenderRules::completeBinding,
+                        FieldRules.requiredTwins(
+                                "spec.renderArtifactRef.name",
+                                "spec.ownerKind",
+                                "spec.ownerName",
+                                "spec.ownerNamespace"))
                 .build();
     }
 
@@ -54,6 +67,24 @@ final class RenderRules {
                             + (changed.size() == 1 ? " differs" : " differ"),
                     "create another RenderTask"));
         }
+    }
+
+    /** Empty values count as absent at any depth, and CEL has no recursion: what is in maps is left to the webhook. */
+    private static Twin textsStay() {
+        Stream<String> ofCharts = Stream.of("name", "description", "version", "appVersion")
+                .flatMap(field -> Stream.of("release.chart." + field, "bootstrap.chart." + field));
+        Stream<String> others = Stream.of(
+                "type",
+                "release.targetNamespace",
+                "release.input.component.name",
+                "release.input.entrypoint.resourceName",
+                "release.input.entrypoint.type");
+        return new Twin(
+                Stream.concat(others, ofCharts)
+                        .map(path -> Twin.text("spec." + path))
+                        .map(text -> text + " == " + Twin.before(text))
+                        .collect(Collectors.joining(" && ")),
+                "spec.rendererConfig: is immutable; create another RenderTask");
     }
 
     private static JsonNode withoutEmpty(FleetObject<?> task, String field) {

@@ -15,7 +15,11 @@ final class TargetRules {
 
     static KindRules<TargetSpec> of() {
         return KindRules.of(SolarKinds.TARGET)
-                .always(Rule.CONTRADICTORY_REFERENCES, TargetRules::oneNamespace)
+                .always(
+                        Rule.CONTRADICTORY_REFERENCES,
+                        TargetRules::oneNamespace,
+                        FieldRules.sameNamespaceTwin(
+                                "spec.renderRegistryRef.namespace", "spec.renderRegistryNamespace"))
                 .reference("spec.renderRegistryRef", SolarKinds.REGISTRY, References::registry)
                 .build();
     }

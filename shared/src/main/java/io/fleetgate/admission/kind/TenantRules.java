@@ -1,6 +1,7 @@
 package io.fleetgate.admission.kind;
 
 import io.fleetgate.admission.rule.KindRules;
+import io.fleetgate.admission.rule.Twin;
 import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.api.openbao.OpenBaoTenantSpec;
 import io.fleetgate.object.FleetObject;
@@ -32,6 +33,14 @@ import java.util.stream.Stream;
 
 /** Rules of tenants, and of the clusters and restores in their namespaces. The provisioner holds what is stored to the same ones. */
 public record TenantRules(TenantPolicy policy) {
+    private static final KindRules<?> CLUSTER = ofOccupant(
+            OpenBaoKinds.CLUSTER,
+            "spec.unseal.credentialsSecretRef.name",
+            "spec.backup.target.credentialsSecretRef.name",
+            "spec.backup.tokenSecretRef.name",
+            "spec.upgrade.tokenSecretRef.name");
+    private static final KindRules<?> RESTORE = ofOccupant(
+            OpenBaoKinds.RESTORE, "spec.tokenSecretRef.name", "spec.source.target.credentialsSecretRef.name");
 
     /** Those about one object by itself; empty for a kind of another group. */
     public Optional<KindRules<?>> of(Kind<?> kind) {
@@ -43,12 +52,8 @@ public record TenantRules(TenantPolicy policy) {
                                                 claim(tenant).problems().forEach(problems))
                                 .onUpdate(Rule.TENANT_SPEC, this::checkTarget)
                                 .build(),
-                        KindRules.of(OpenBaoKinds.CLUSTER)
-                                .always(Rule.SECRET_REFERENCES, Allowlist::check)
-                                .build(),
-                        KindRules.of(OpenBaoKinds.RESTORE)
-                                .always(Rule.SECRET_REFERENCES, Allowlist::check)
-                                .build())
+                        CLUSTER,
+                        RESTORE)
                 .filter(rules -> rules.kind().equals(kind))
                 .findFirst();
     }
@@ -146,5 +151,17 @@ public record TenantRules(TenantPolicy policy) {
 
     private Claim claim(FleetObject<?> tenant) {
         return new Claim(OpenBaoKinds.TENANT.cast(tenant), policy);
+    }
+
+    private static KindRules<?> ofOccupant(Kind<?> kind, String... secrets) {
+        Stream<Twin> twins = Stream.of(secrets)
+                .map(path -> Twin.of(
+                        "%1$s.size() <= 253 && %1$s.matches('^(%2$s)?$') && !%1$s.matches('(%3$s)$')"
+                                .formatted(Twin.text(path), Twin.DNS_SUBDOMAIN, String.join("|", Allowlist.RESERVED)),
+                        "is no name of a Secret, or is reserved for the system Secrets of clusters; use a Secret of another name",
+                        path));
+        return KindRules.of(kind)
+                .always(Rule.SECRET_REFERENCES, Allowlist::check, twins.toArray(Twin[]::new))
+                .build();
     }
 }

@@ -7,6 +7,7 @@ import io.fleetgate.policy.Rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The checks of one kind, each with the rule that it belongs to.
@@ -20,13 +21,15 @@ public record KindRules<S>(
         List<Named<ObjectRule<S>>> objectRules,
         List<Named<ObjectRule<S>>> createRules,
         List<Named<UpdateRule<S>>> updateRules,
-        List<Named<Advice<S>>> advice) {
+        List<Named<Advice<S>>> advice,
+        List<Named<Twin>> twins) {
 
     public KindRules {
         objectRules = List.copyOf(objectRules);
         createRules = List.copyOf(createRules);
         updateRules = List.copyOf(updateRules);
         advice = List.copyOf(advice);
+        twins = List.copyOf(twins);
     }
 
     /** Starts with the checks that hold for every kind. */
@@ -43,29 +46,30 @@ public record KindRules<S>(
         private final List<Named<ObjectRule<S>>> createRules = new ArrayList<>();
         private final List<Named<UpdateRule<S>>> updateRules = new ArrayList<>();
         private final List<Named<Advice<S>>> advice = new ArrayList<>();
+        private final List<Named<Twin>> twins = new ArrayList<>();
 
         private Builder(Kind<S> kind) {
             this.kind = kind;
         }
 
-        public Builder<S> always(Rule rule, ObjectRule<S> check) {
+        public Builder<S> always(Rule rule, ObjectRule<S> check, Twin... inCel) {
             objectRules.add(new Named<>(rule, check));
-            return this;
+            return twins(rule, Stream.of(inCel));
         }
 
-        public Builder<S> onCreate(Rule rule, ObjectRule<S> check) {
+        public Builder<S> onCreate(Rule rule, ObjectRule<S> check, Twin... inCel) {
             createRules.add(new Named<>(rule, check));
-            return this;
+            return twins(rule, Stream.of(inCel).map(twin -> twin.unless("oldObject != null")));
         }
 
-        public Builder<S> onUpdate(Rule rule, UpdateRule<S> check) {
+        public Builder<S> onUpdate(Rule rule, UpdateRule<S> check, Twin... inCel) {
             updateRules.add(new Named<>(rule, check));
-            return this;
+            return twins(rule, Stream.of(inCel).map(twin -> twin.unless("oldObject == null")));
         }
 
-        public Builder<S> advice(Rule rule, Advice<S> check) {
+        public Builder<S> advice(Rule rule, Advice<S> check, Twin... inCel) {
             advice.add(new Named<>(rule, check));
-            return this;
+            return twins(rule, Stream.of(inCel));
         }
 
         /** A reference to an object of another kind: it must be granted, and lead somewhere. */
@@ -75,7 +79,12 @@ public record KindRules<S>(
         }
 
         public KindRules<S> build() {
-            return new KindRules<>(kind, objectRules, createRules, updateRules, advice);
+            return new KindRules<>(kind, objectRules, createRules, updateRules, advice, twins);
+        }
+
+        private Builder<S> twins(Rule rule, Stream<Twin> inCel) {
+            inCel.forEach(twin -> twins.add(new Named<>(rule, twin)));
+            return this;
         }
     }
 }

@@ -23,6 +23,10 @@ public record Allowlist(SortedSet<String> written, SortedSet<String> read) {
     private static final String UNSEAL_KEY = "-unseal-key";
     private static final List<String> TLS = List.of("-tls-ca", "-tls-server");
 
+    /** What the names of the system Secrets of clusters end in. */
+    public static final List<String> RESERVED =
+            Stream.concat(Stream.of(ROOT_TOKEN, UNSEAL_KEY), TLS.stream()).toList();
+
     /** All that any of them needs. */
     public static Allowlist of(List<FleetObject<?>> occupants) {
         Allowlist all = new Allowlist(new TreeSet<>(), new TreeSet<>());
@@ -70,7 +74,7 @@ public record Allowlist(SortedSet<String> written, SortedSet<String> read) {
                     quoted + " can be no name of a Secret",
                     "name one of the same namespace"));
         }
-        return Stream.concat(Stream.of(ROOT_TOKEN, UNSEAL_KEY), TLS.stream())
+        return RESERVED.stream()
                 .filter(secret.name()::endsWith)
                 .findFirst()
                 .map(suffix -> Problem.error(
