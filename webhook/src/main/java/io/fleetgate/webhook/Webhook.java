@@ -8,6 +8,7 @@ import io.fleetgate.object.KindCatalog;
 import io.fleetgate.plan.Planner;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.webhook.config.ApiListener;
 import io.fleetgate.webhook.config.HaproxyChoice;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.dryrun.DryRunRoutes;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.eclipse.jetty.server.Handler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +63,7 @@ final class Webhook implements AutoCloseable {
     private final Sources sources;
     private final WatchedJudges judges;
     private final WebServer https;
+    private final Optional<WebServer> api;
     private final Optional<WebServer> management;
 
     /** The webhook over its sources, which it closes in the end; nothing listens yet. */
@@ -89,14 +92,17 @@ final class Webhook implements AutoCloseable {
                 config.decisionTimeout(),
                 config.consequenceTimeout(),
                 new AdmissionMetrics(metrics, Sources.KINDS));
-        Consumer<RoutesConfig> routes = config.servesUnknownCallers()
-                ? health.andThen(dryRun(config, kinds, new PlanMetrics(metrics)))
-                        .andThen(new ExplainRoutes(
-                                feed::snapshot, config.rollout(), planThreads, config.dryRunTimeout()))
-                : health.andThen(new WithheldRoutes());
+        Consumer<RoutesConfig> previews = dryRun(config, kinds, new PlanMetrics(metrics))
+                .andThen(new ExplainRoutes(feed::snapshot, config.rollout(), planThreads, config.dryRunTimeout()));
+        Consumer<RoutesConfig> routes =
+                health.andThen(config.api() instanceof ApiListener.Shared ? previews : new WithheldRoutes());
 
         this.https =
                 WebServer.https(config.listen(), tls.listener(), validate, routes, deadlines, config.dryRunTimeout());
+        this.api = config.api() instanceof ApiListener.Own(ListenAddress address)
+                ? Optional.of(WebServer.https(
+                        address, tls.listener(), new Handler.Wrapper(), previews, deadlines, config.dryRunTimeout()))
+                : Optional.empty();
         this.management =
                 config.managementListen().map(address -> WebServer.plain(address, health.andThen(metrics), deadlines));
     }
@@ -119,6 +125,8 @@ final class Webhook implements AutoCloseable {
                 .ifPresent(address ->
                         LOG.atInfo().addKeyValue("address", address).log("listening for health and metrics"));
         ListenAddress address = https.start();
+        api.map(WebServer::start)
+                .ifPresent(own -> LOG.atInfo().addKeyValue("address", own).log("listening for dry-runs"));
         tls.follow();
         reachability.ifPresent(each -> each.listensOn(address));
         return address;
@@ -137,6 +145,7 @@ final class Webhook implements AutoCloseable {
     @Override
     public void close() {
         tls.close();
+        api.ifPresent(WebServer::stop);
         https.stop();
         management.ifPresent(WebServer::stop);
         reachability.ifPresent(Reachability::close);

@@ -31,6 +31,7 @@ import java.util.Optional;
  */
 public record WebhookConfig(
         ListenAddress listen,
+        ApiListener api,
         StoreLocation store,
         CertificateSource certificates,
         Optional<String> registration,
@@ -84,11 +85,8 @@ public record WebhookConfig(
                     "",
                     "Where to serve health, and metrics, over plain HTTP (default off with a folder, 127.0.0.1:9443 with a cluster)."),
             FleetSettings.STALE_AFTER,
-            new Setting(
-                    "auth",
-                    "none",
-                    "none",
-                    "How callers of /v1/ are known; with none, /v1/ is served on loopback addresses only."),
+            ApiListener.LISTEN,
+            ApiListener.AUTH,
             new Setting(
                     "decision-timeout",
                     "DURATION",
@@ -143,9 +141,10 @@ public record WebhookConfig(
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         CertificateSource certificates = CertificateSource.of(values);
         Optional<String> registration = registration(values, store);
-        values.oneOf("auth", List.of("none"));
+        ApiListener api = ApiListener.of(values, listen);
         return values.check(() -> new WebhookConfig(
                 listen,
+                api,
                 store,
                 certificates,
                 registration,
@@ -187,10 +186,5 @@ public record WebhookConfig(
         return isDefault && store instanceof StoreLocation.Cluster
                 ? Optional.of(new ListenAddress("127.0.0.1", 9443))
                 : values.optionalAddress("management-listen");
-    }
-
-    /** Whether what names no caller may be served: nobody but this machine reaches it. */
-    public boolean servesUnknownCallers() {
-        return listen.isLoopback();
     }
 }

@@ -13,8 +13,7 @@ public final class WithheldRoutes implements Consumer<RoutesConfig> {
     public void accept(RoutesConfig routes) {
         routes.before("/v1/*", _ -> {
             throw ErrorCode.NOT_FOUND.refusal(
-                    "/v1/ is not served: its callers are not known (--auth=none), and --listen"
-                            + " names an address that other machines reach");
+                    "/v1/ is not served here: --api-listen is off or names another address, or other machines reach this one and callers are not known (--auth=none)");
         });
     }
 }

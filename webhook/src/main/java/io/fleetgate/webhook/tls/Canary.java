@@ -39,7 +39,7 @@ public final class Canary {
     /** Trusts that one certificate, whose names are those of the Service and not of this address. */
     private static JsonNode ask(ListenAddress listener, X509Certificate served) throws IOException {
         ListenAddress own = InetAddress.getByName(listener.host()).isAnyLocalAddress()
-                ? new ListenAddress("localhost", listener.port())
+                ? new ListenAddress(InetAddress.getLoopbackAddress().getHostAddress(), listener.port())
                 : listener;
         HttpsURLConnection call = (HttpsURLConnection)
                 URI.create("https://" + own + "/validate").toURL().openConnection(Proxy.NO_PROXY);

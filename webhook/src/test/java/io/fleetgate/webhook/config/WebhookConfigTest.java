@@ -50,9 +50,12 @@ class WebhookConfigTest {
 
     @Test
     void unknownCallersAreServedOnLoopbackOnly() {
-        assertThat(valid(Map.of("listen", "0.0.0.0:8443")).servesUnknownCallers())
-                .isFalse();
-        assertThat(valid(Map.of("listen", "[::1]:8443")).servesUnknownCallers()).isTrue();
+        assertThat(valid(Map.of("listen", "0.0.0.0:8443")).api()).isEqualTo(new ApiListener.Off());
+        assertThat(valid(Map.of("listen", "[::1]:8443")).api()).isEqualTo(new ApiListener.Shared());
+        assertThat(problems(Map.of("api-listen", "0.0.0.0:8444")))
+                .singleElement()
+                .asString()
+                .contains("callers that are not known");
     }
 
     @Test
