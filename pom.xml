@@ -506,5 +506,12 @@
         <module>fuzz</module>
       </modules>
     </profile>
+    <profile>
+      <!-- make image -->
+      <id>image</id>
+      <modules>
+        <module>deploy/image</module>
+      </modules>
+    </profile>
   </profiles>
 </project>

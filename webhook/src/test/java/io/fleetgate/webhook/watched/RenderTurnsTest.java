@@ -37,8 +37,8 @@ class RenderTurnsTest {
 
     /** What the launcher gives the process. */
     private static long shippedHeap() throws IOException {
-        Matcher heap = Pattern.compile("(?m)^HEAP=([0-9]+)m$")
-                .matcher(Files.readString(Path.of("../deploy/launcher/fleetgate-webhook")));
+        Matcher heap = Pattern.compile("(?m)^-Xmx([0-9]+)m$")
+                .matcher(Files.readString(Path.of("../deploy/launcher/fleetgate-webhook.options")));
         assertThat(heap.find()).isTrue();
         return Long.parseLong(heap.group(1)) << 20;
     }

@@ -1,0 +1,111 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.fleetgate</groupId>
+    <artifactId>fleetgate</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../..</relativePath>
+  </parent>
+
+  <artifactId>fleetgate-image</artifactId>
+  <name>Fleetgate image</name>
+
+  <!-- For the bill of materials only: `build` has put the jars into target/root, where the AOT cache was trained with them. -->
+  <dependencies>
+    <dependency>
+      <groupId>io.fleetgate</groupId>
+      <artifactId>fleetgate-webhook</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.fleetgate</groupId>
+      <artifactId>fleetgate-operator</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>container</projectType>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom.cdx</outputName>
+              <outputDirectory>${project.build.directory}/root/opt/fleetgate</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>3.5.2</version>
+        <executions>
+          <execution>
+            <phase>package</phase>
+            <goals>
+              <goal>buildTar</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <from>
+            <image>scratch</image>
+            <platforms>
+              <platform>
+                <os>linux</os>
+                <architecture>${image.architecture}</architecture>
+              </platform>
+            </platforms>
+          </from>
+          <to>
+            <image>fleetgate:${project.version}</image>
+          </to>
+          <container>
+            <user>65532:65532</user>
+            <workingDirectory>/tmp</workingDirectory>
+            <mainClass>io.fleetgate.webhook.Main</mainClass>
+            <entrypoint>
+              <arg>/opt/fleetgate/jre/bin/java</arg>
+              <arg>@/opt/fleetgate/fleetgate-webhook.options</arg>
+              <arg>io.fleetgate.webhook.Main</arg>
+            </entrypoint>
+          </container>
+          <extraDirectories>
+            <paths>${project.build.directory}/root</paths>
+            <permissions>
+              <permission>
+                <file>**/{java,jspawnhelper,ld-*}</file>
+                <mode>755</mode>
+              </permission>
+              <permission>
+                <file>/tmp</file>
+                <mode>777</mode>
+              </permission>
+            </permissions>
+          </extraDirectories>
+          <outputPaths>
+            <tar>${project.build.directory}/fleetgate.tar</tar>
+          </outputPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
