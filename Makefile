@@ -2,7 +2,7 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help demo serve test crash-points gotest fuzz e2e preview-deed rotation-soak bench crds access dist format lint verify clean jdk go
+.PHONY: help demo serve test crash-points gotest fuzz e2e preview-deed rotation-soak bench crds manifests image dist format lint verify clean jdk go
 
 export JAVA_HOME := $(shell deploy/launcher/find-jdk javac 2>/dev/null)
 MAVEN_OPTS ?= --sun-misc-unsafe-memory-access=allow
@@ -33,9 +33,11 @@ fuzz: jdk ## SECONDS of made up input each for templates, YAML, and values in do
 	$(MVN) -q package -DskipTests -Pfuzz -pl fuzz -am
 	fuzz/run $(SECONDS)
 
-e2e: go dist ## Against a real kube-apiserver, built from source on first use (needs Go)
+e2e: go image ## Against a real kube-apiserver, built from source on first use (needs Go)
 	e2e/controlplane/build >/dev/null
-	e2e/haproxy/build >/dev/null
+	e2e/helm/build >/dev/null
+	e2e/debian/unpack haproxy usr/sbin/haproxy >/dev/null
+	e2e/debian/unpack prometheus usr/bin/promtool >/dev/null
 	$(MVN) verify -Pe2e -pl e2e -am -DskipUnitTests
 
 preview-deed: COUNT ?= 200
@@ -48,7 +50,7 @@ rotation-soak: go dist ## A minute of certificate rotations under load: does any
 	e2e/controlplane/build >/dev/null
 	$(MVN) -q integration-test -Protation-soak -pl e2e -am -DskipTests
 
-bench: go dist ## Beside a no-op webhook in Go (needs Go), and decisions against their budgets
+bench: go image ## Beside a no-op webhook in Go (needs Go), and decisions against their budgets
 	$(MVN) -q package -DskipTests -pl bench -am
 	bench/run
 	e2e/controlplane/build >/dev/null
@@ -57,8 +59,13 @@ bench: go dist ## Beside a no-op webhook in Go (needs Go), and decisions against
 crds: jdk ## Generate deploy/crds from the Java types
 	$(MVN) -q -pl shared test-compile exec:java@crds
 
-access: jdk ## Generate what the operator may do in a cluster from its code
+manifests: crds ## Generate the chart's roles and rules from the code, and deploy/kubernetes from the chart
+	$(MVN) -q -pl shared test-compile exec:java@rules
 	$(MVN) -q process-test-classes -Paccess -pl operator -am
+	HELM=$$(e2e/helm/build)/4/helm deploy/render
+
+image: dist ## Build the container image into deploy/image/target, without a container engine
+	deploy/image/build
 
 dist: dist/.built ## Build dist/bin and dist/lib
 

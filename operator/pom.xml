@@ -155,7 +155,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- Writes the manifest of what the operator may do: `make access`. -->
+    <!-- Writes the roles of the chart: `make manifests`. -->
     <profile>
       <id>access</id>
       <build>
@@ -174,10 +174,7 @@
                   <mainClass>io.fleetgate.operator.access.AccessFile</mainClass>
                   <classpathScope>test</classpathScope>
                   <arguments>
-                    <argument>${project.basedir}/../deploy/kubernetes/operator-access.yaml</argument>
-                    <argument>${project.basedir}/../deploy/kubernetes/operator-registry-credentials.yaml</argument>
-                    <argument>${project.basedir}/../deploy/kubernetes/tenants/roles.yaml</argument>
-                    <argument>${project.basedir}/../deploy/kubernetes/operator-certificates.yaml</argument>
+                    <argument>${project.basedir}/../deploy/chart/files/roles.yaml</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -114,6 +114,19 @@
               </arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>rules</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.fleetgate.admission.RulesFile</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${project.basedir}/../deploy/chart/files/rules.yaml</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fleetgate.fixture.Fleet;
+import io.fleetgate.fixture.Shipped;
 import io.fleetgate.fixture.Tenants;
 import io.fleetgate.object.Kind;
 import io.fleetgate.store.Completeness;
@@ -11,8 +12,6 @@ import io.fleetgate.store.Snapshot;
 import io.fleetgate.tenancy.boundary.RoleRules;
 import io.fleetgate.tenancy.provision.AdmissionDependencies;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -23,12 +22,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** With the manifests that are shipped. */
 class AdmissionDependenciesTest {
 
-    private static final Path SHIPPED = Path.of("../deploy/kubernetes/tenants");
-
     private final String policies;
 
     AdmissionDependenciesTest() throws IOException {
-        policies = Files.readString(SHIPPED.resolve("policies.yaml"));
+        policies = Shipped.text("tenants/policies");
     }
 
     @Test
@@ -39,7 +36,7 @@ class AdmissionDependenciesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             name: fleetgate-tenant-delegate        | name: other           | Policy fleetgate-tenant-delegate is missing
-            namespace: fleetgate-system            | namespace: other      | has paramRef.namespace fleetgate-system
+            namespace: "fleetgate-system" | namespace: other      | has paramRef.namespace fleetgate-system
             name: fleetgate-tenant-marker          | name: other           | fleetgate-tenant-marker is missing
             name: fleetgate-tenant-provisioner     | name: other           | fleetgate-tenant-provisioner is missing
             failurePolicy: Fail                    | failurePolicy: Ignore | does not validate
@@ -65,12 +62,12 @@ class AdmissionDependenciesTest {
     @Test
     void theWebhookStandsInForTheTargetingPolicyIfItFailsClosed() throws IOException {
         String without = policies.replace("fleetgate-tenant-targeting", "other") + "---\n";
-        String webhook = Files.readString(SHIPPED.resolve("webhook.yaml"));
+        String webhook = Shipped.registration("fleetgate-tenants").toString();
 
         assertThat(missing(without + webhook)).isEmpty();
         assertThat(missing(without + webhook.replace("Fail", "Ignore"))).hasSize(1);
-        assertThat(missing(without + webhook.replace("CREATE, UPDATE", "CREATE")))
-                .hasSize(1);
+        assertThat(missing(without + webhook.replace("UPDATE", "DELETE"))).hasSize(1);
+        assertThat(missing(without + webhook.replace("kube-system", "shop"))).hasSize(1);
     }
 
     @Test

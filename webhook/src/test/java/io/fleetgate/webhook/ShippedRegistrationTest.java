@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.solar.SolarKinds;
-import io.fleetgate.document.Documents;
-import io.fleetgate.document.Limits;
+import io.fleetgate.fixture.Shipped;
 import io.fleetgate.object.Kind;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,12 +18,7 @@ class ShippedRegistrationTest {
 
     @BeforeEach
     void read() throws IOException {
-        byte[] manifest = Files.readAllBytes(Path.of("../deploy/kubernetes/admission.yaml"));
-        JsonNode webhooks = Documents.read(manifest, Limits.DEFAULT)
-                .documents()
-                .getFirst()
-                .json()
-                .path("webhooks");
+        JsonNode webhooks = Shipped.registration("fleetgate").path("webhooks");
         webhook = webhooks.path(0);
         ofConfigs = webhooks.path(1);
     }

@@ -68,6 +68,8 @@ class PermissionsE2E {
                 "namespaces: get",
                 "rolebindings [openbao-operator-tenant-rolebinding]: get list watch"));
         expected.add("validatingwebhookconfigurations [fleetgate]: get");
+        expected.add("validatingwebhookconfigurations: list watch");
+        expected.add("validatingwebhookconfigurations [fleetgate, fleetgate-tenants]: patch");
         expected.add("validatingwebhookconfigurations [fleetgate-watched]: create delete get patch");
 
         assertThat(permissionsBeyondEverybodys(OPERATOR, "default")).containsExactlyElementsOf(expected);

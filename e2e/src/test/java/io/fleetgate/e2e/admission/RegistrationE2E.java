@@ -3,7 +3,6 @@ package io.fleetgate.e2e.admission;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.e2e.controlplane.ControlPlane;
-import io.fleetgate.e2e.installation.Deploy;
 import io.fleetgate.e2e.installation.Installation;
 import io.fleetgate.e2e.installation.InstallationExtension;
 import io.fleetgate.e2e.installation.TestNamespace;
@@ -58,12 +57,10 @@ class RegistrationE2E {
     }
 
     @Test
-    void shippedManifestsApplyAsTheyAre() throws IOException, InterruptedException {
-        for (var file : new String[] {Deploy.ACCESS.toString(), Deploy.ADMISSION.toString()}) {
-            var applied = controlPlane.kubectl("apply", "--validate=strict", "--dry-run=server", "-f", file);
+    void aNamespaceOptsOutByALabel() throws IOException, InterruptedException {
+        var namespace = new TestNamespace(
+                controlPlane, controlPlane.newNamespace("opted-out", "{fleetgate.io/admission: disabled}"));
 
-            assertThat(applied.output()).contains("(server dry run)");
-            assertThat(applied.stderr()).doesNotContain("Warning");
-        }
+        assertThat(namespace.apply(INVALID, "--dry-run=server").output()).contains("created");
     }
 }

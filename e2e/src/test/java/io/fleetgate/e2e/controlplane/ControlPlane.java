@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +126,11 @@ public final class ControlPlane implements Closeable {
                 """.formatted(prefix, labels);
         return kubectlWithInput(manifest, "create", "-f", "-", "-o", "jsonpath={.metadata.name}")
                 .output();
+    }
+
+    /** Asks again and again until the answer is yes. */
+    public void await(ManagedProcess.Readiness question) throws IOException, InterruptedException {
+        Objects.requireNonNull(apiServer).awaitReady(question, READY_LIMIT);
     }
 
     /** Who did what at the API server, since the start. */

@@ -45,7 +45,7 @@ class HaproxyE2E {
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
-        binary = Path.of(Programs.builtBy(Path.of("haproxy/build")).path("haproxy"));
+        binary = Path.of(Programs.ofDebian("haproxy", "usr/sbin/haproxy"));
     }
 
     @BeforeEach

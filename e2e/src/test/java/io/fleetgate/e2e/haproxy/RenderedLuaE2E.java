@@ -34,7 +34,7 @@ class RenderedLuaE2E {
 
     @BeforeAll
     static void unpack() throws IOException, InterruptedException {
-        binary = Path.of(Programs.builtBy(Path.of("haproxy/build")).path("haproxy"));
+        binary = Path.of(Programs.ofDebian("haproxy", "usr/sbin/haproxy"));
     }
 
     @ParameterizedTest

@@ -47,7 +47,7 @@ class ReviewedByHaproxyE2E {
 
     @BeforeEach
     void start() throws Exception {
-        String binary = Programs.builtBy(Path.of("haproxy/build")).path("haproxy");
+        String binary = Programs.ofDebian("haproxy", "usr/sbin/haproxy");
         webhook = ManagedProcess.start(
                 "webhook",
                 Command.of(List.of(

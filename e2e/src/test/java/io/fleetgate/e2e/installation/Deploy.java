@@ -3,6 +3,7 @@ package io.fleetgate.e2e.installation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.fixture.Shipped;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,11 +11,6 @@ import java.util.List;
 /** The manifests that Fleetgate ships, and how to read YAML documents. */
 public final class Deploy {
     public static final Path CRDS = Path.of("..", "deploy", "crds");
-    public static final Path ACCESS = Path.of("..", "deploy", "kubernetes", "access.yaml");
-    public static final Path OPERATOR_ACCESS = Path.of("..", "deploy", "kubernetes", "operator-access.yaml");
-    public static final Path ADMISSION = Path.of("..", "deploy", "kubernetes", "admission.yaml");
-
-    public static final Path TENANTS = Path.of("..", "deploy", "kubernetes", "tenants");
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
@@ -26,9 +22,8 @@ public final class Deploy {
         controlPlane
                 .kubectl("wait", "--for=condition=Established", "--timeout=30s", "crd", "--all")
                 .output();
-        controlPlane
-                .kubectl("apply", "-f", ACCESS.toString(), "-f", OPERATOR_ACCESS.toString())
-                .output();
+        controlPlane.kubectl("create", "namespace", FleetgateProcess.NAMESPACE).output();
+        controlPlane.apply(Shipped.text("access"));
     }
 
     /** The documents of a file, in order. */

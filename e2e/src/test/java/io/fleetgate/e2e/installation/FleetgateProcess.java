@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * The webhook or the operator as a user starts it, with the launcher in {@code dist}. It acts with the ServiceAccount of its
@@ -34,7 +33,6 @@ public final class FleetgateProcess implements AutoCloseable {
 
     private static final Path LAUNCHERS = Path.of("..", "dist", "bin");
     private static final Duration LIMIT = Duration.ofSeconds(60);
-    private static final Pattern HIGHEST = Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
     private final ManagedProcess process;
     private final URI url;
@@ -92,13 +90,7 @@ public final class FleetgateProcess implements AutoCloseable {
 
     /** The most memory that it ever had, in MiB. */
     public double highestResidentMiB() throws IOException {
-        var status = Files.readString(Path.of("/proc", String.valueOf(pid()), "status"));
-        return Long.parseLong(HIGHEST.matcher(status)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1))
-                / 1024.0;
+        return process.highestResidentMiB();
     }
 
     /** Where it serves. */

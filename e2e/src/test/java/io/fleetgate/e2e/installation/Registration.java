@@ -1,6 +1,7 @@
 package io.fleetgate.e2e.installation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.fixture.Shipped;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -17,13 +18,12 @@ public final class Registration {
 
     /** As it is shipped: it calls a Service and trusts nobody. */
     public static Registration shipped() throws IOException {
-        return new Registration((ObjectNode) Deploy.documents(Deploy.ADMISSION).getFirst());
+        return new Registration(Shipped.registration("fleetgate"));
     }
 
     /** The same of the one for tenants. */
     public static Registration ofTenants() throws IOException {
-        return new Registration((ObjectNode)
-                Deploy.documents(Deploy.TENANTS.resolve("webhook.yaml")).getFirst());
+        return new Registration(Shipped.registration("fleetgate-tenants"));
     }
 
     /** Called by URL, trusting the CA that the process issued: what an installer does where the webhook is no Pod. */

@@ -1,6 +1,7 @@
 package io.fleetgate.e2e.process;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class ManagedProcess implements AutoCloseable {
     private static final Duration SIGNAL_LIMIT = Duration.ofSeconds(10);
     private static final int TAIL_LINES = 25;
     private static final long POLL_MILLIS = 100;
+    private static final Pattern HIGHEST = Pattern.compile("^VmHWM:\\s+(\\d+) kB$", Pattern.MULTILINE);
 
     private final String name;
     private final Process process;
@@ -39,6 +41,17 @@ public final class ManagedProcess implements AutoCloseable {
     /** The process id of the program itself. */
     public long pid() {
         return process.pid();
+    }
+
+    /** The most memory that it ever had, in MiB. */
+    public double highestResidentMiB() throws IOException {
+        var status = Files.readString(Path.of("/proc", String.valueOf(pid()), "status"));
+        return Long.parseLong(HIGHEST.matcher(status)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group(1))
+                / 1024.0;
     }
 
     /** Whether the program is still running. */

@@ -3,13 +3,16 @@ package io.fleetgate.e2e.process;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** The folder that holds the programs of a build script, built from their sources where they are not there yet. */
 public record Programs(Path folder) {
 
     /** Runs the script, which prints the folder to standard output and what it does to standard error. */
-    public static Programs builtBy(Path script) throws IOException, InterruptedException {
-        var build = new ProcessBuilder(script.toAbsolutePath().toString())
+    public static Programs builtBy(Path script, String... arguments) throws IOException, InterruptedException {
+        var build = new ProcessBuilder(
+                        Stream.concat(Stream.of(script.toAbsolutePath().toString()), Stream.of(arguments))
+                                .toList())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         var output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -17,6 +20,12 @@ public record Programs(Path folder) {
             throw new IllegalStateException("programs could not be built; " + script + " says why above");
         }
         return new Programs(Path.of(output.strip()));
+    }
+
+    /** The path of a program that is installed, or else unpacked from the Debian package that has it as {@code file}. */
+    public static String ofDebian(String name, String file) throws IOException, InterruptedException {
+        return builtBy(Path.of("debian", "unpack"), name, file)
+                .path(Path.of(file).getFileName().toString());
     }
 
     /** The path of one program. */

@@ -6,6 +6,7 @@ import io.fleetgate.certs.CaBundle;
 import io.fleetgate.certs.CertificateAuthority;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.process.ManagedProcess;
+import io.fleetgate.e2e.run.Repeated;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

@@ -10,6 +10,8 @@ import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Registration;
 import io.fleetgate.e2e.process.Command;
 import io.fleetgate.e2e.process.ManagedProcess;
+import io.fleetgate.e2e.run.Repeated;
+import io.fleetgate.fixture.Shipped;
 import io.fleetgate.operator.applying.Person;
 import io.fleetgate.process.ListenAddress;
 import java.io.Closeable;
@@ -49,7 +51,7 @@ final class RotationPlane implements Closeable {
     RotationPlane() throws IOException, InterruptedException {
         controlPlane = ControlPlane.start(AuditLevel.METADATA);
         Deploy.kindsAndAccess(controlPlane);
-        controlPlane.apply(Files.readString(Deploy.ACCESS.resolveSibling("operator-certificates.yaml")));
+        controlPlane.apply(Shipped.text("certificates"));
         person = new Person(Administrator.config(controlPlane), FleetgateProcess.NAMESPACE);
         Path mount = Files.createDirectory(controlPlane.logs().resolve("mount"));
         kubelet = new Repeated(Duration.ofMillis(200), () -> project(mount));

@@ -2,6 +2,7 @@ package io.fleetgate.e2e.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fleetgate.e2e.run.Repeated;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,12 +11,12 @@ import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Registration;
 import io.fleetgate.e2e.process.Completed;
 import io.fleetgate.e2e.run.OncePerRunExtension;
+import io.fleetgate.fixture.Shipped;
 import io.fleetgate.operator.provisioning.Site;
 import io.fleetgate.operator.provisioning.TestedTenant;
 import io.fleetgate.tenancy.TenantPolicy;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 
 /** A control plane of its own with all that is shipped for tenants; the processes have the shipped rights and no others. */
@@ -39,7 +39,7 @@ final class TenantPlane implements Closeable {
     TenantPlane() throws IOException, InterruptedException {
         controlPlane = ControlPlane.start(AuditLevel.METADATA);
         Deploy.kindsAndAccess(controlPlane);
-        controlPlane.apply(Files.readString(Deploy.TENANTS.resolve("roles.yaml")));
+        controlPlane.apply(Shipped.text("tenants/access"));
         webhook = FleetgateProcess.start(
                 controlPlane, FleetgateProcess.WEBHOOK, "webhook", "--tenancy=multi", "--management-listen=off");
         applyPolicies();
@@ -93,7 +93,7 @@ final class TenantPlane implements Closeable {
     /** Returns once the API server enforces them. */
     void applyPolicies() throws IOException, InterruptedException {
         StringBuilder all = new StringBuilder();
-        for (JsonNode policy : Deploy.documents(Deploy.TENANTS.resolve("policies.yaml"))) {
+        for (JsonNode policy : Shipped.documents("tenants/policies")) {
             if (policy.at("/spec/matchConditions/0/name").asText().equals("new-target")) {
                 letSmuggledPass(policy.path("spec"));
             }

@@ -3,45 +3,44 @@ package io.fleetgate.operator.access;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AccessFileTest {
-    private static final Path FILE = Path.of("..", "deploy", "kubernetes", "operator-access.yaml");
-    private static final Path OPTIONAL = Path.of("..", "deploy", "kubernetes", "operator-registry-credentials.yaml");
-
     @Test
     void whatIsShippedIsWhatTheCodeAsksFor() throws IOException {
-        assertThat(Files.readString(FILE))
-                .as("review what has changed and run `%s`", AccessFile.COMMAND)
-                .isEqualTo(AccessFile.generate());
+        assertThat(Path.of("../deploy/chart/files/roles.yaml"))
+                .as("review what has changed and run `make manifests`")
+                .hasContent(AccessFile.generate());
     }
 
     @Test
-    void whatIsOptionalIsShippedAsTheCodeAsksForIt() throws IOException {
-        assertThat(Files.readString(OPTIONAL))
-                .as("review what has changed and run `%s`", AccessFile.COMMAND)
-                .isEqualTo(AccessFile.generateOptional());
+    void nothingIsPermittedByAWildcard() throws IOException {
+        assertThat(AccessFile.generate()).doesNotContain("*", "deletecollection");
     }
 
     @Test
-    void whatTenantsAndCertificatesTakeIsShippedAsTheCodeAsksForIt() throws IOException {
-        assertThat(Files.readString(FILE.resolveSibling("tenants/roles.yaml")))
-                .as("review what has changed and run `%s`", AccessFile.COMMAND)
-                .isEqualTo(AccessFile.generateForTenants());
-        assertThat(FILE.resolveSibling("operator-certificates.yaml")).hasContent(AccessFile.generateForCertificates());
+    void theWebhookCanStoreNothing() {
+        assertThat(rulesOf("fleetgate-webhook")).flatMap(AccessRule::verbs).containsOnly("get", "list", "watch");
     }
 
     @Test
-    void secretsAreReadByNameAndOnlyWhereTheRoleIsBound() {
-        assertThat(AccessFile.generateOptional())
-                .contains("secrets", "verbs: [get]")
-                .doesNotContain("*", "list", "watch", "kind: ClusterRoleBinding");
+    void theOperatorCanGrantNothingAndKnowsOneSecret() {
+        assertThat(rulesOf("fleetgate-operator"))
+                .flatMap(AccessRule::verbs)
+                .doesNotContain("escalate", "bind", "impersonate");
+        assertThat(rulesOf("fleetgate-operator"))
+                .filteredOn(rule -> rule.resources().contains("secrets"))
+                .map(AccessRule::names)
+                .containsExactly(List.of("fleetgate-webhook-tls"));
     }
 
-    @Test
-    void nothingIsPermittedByAWildcardAndNoSecretIsRead() {
-        assertThat(AccessFile.generate()).doesNotContain("*", "secrets", "deletecollection", "escalate", "impersonate");
+    private static Stream<AccessRule> rulesOf(String account) {
+        return AccessFile.roles().values().stream()
+                .flatMap(List::stream)
+                .filter(role -> role.accounts().contains(account))
+                .flatMap(role -> role.rules().stream());
     }
 }

@@ -60,7 +60,8 @@ public final class Person implements AutoCloseable {
         client.close();
     }
 
-    private JsonNode send(String method, String object, String type, String body) {
+    /** Sends a request, whatever comes of it. */
+    public HttpResponse<String> attempt(String method, String object, String type, String body) {
         String path = (object.startsWith("api") ? object : "api/v1/namespaces/$NS/" + object).replace("$NS", namespace);
         try {
             HttpRequest.Builder request = client.getHttpClient()
@@ -72,14 +73,22 @@ public final class Person implements AutoCloseable {
                     body.isEmpty()
                             ? null
                             : YAML.readTree(body.replace("$NS", namespace)).toString());
-            HttpResponse<String> answer = client.getHttpClient()
+            return client.getHttpClient()
                     .sendAsync(request.build(), String.class)
                     .join();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private JsonNode send(String method, String object, String type, String body) {
+        HttpResponse<String> answer = attempt(method, object, type, body);
+        try {
             if (answer.code() == 404 && method.equals("GET")) {
                 return MissingNode.getInstance();
             }
             assertThat(answer.isSuccessful())
-                    .as("%s %s: %s", method, path, answer.body())
+                    .as("%s %s: %s", method, object, answer.body())
                     .isTrue();
             return JSON.readTree(answer.body());
         } catch (IOException e) {

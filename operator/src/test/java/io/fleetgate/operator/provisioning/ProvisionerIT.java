@@ -189,7 +189,8 @@ class ProvisionerIT implements ProvisioningRules, CleanupRules {
         assertThat(site().get(QUOTA).at("/spec/hard/pods").asText()).isEqualTo("10");
         site().person()
                 .patch(
-                        ScriptedSite.ADMISSION + "validatingadmissionpolicybindings/fleetgate-tenant-cleanup-trusted",
+                        ScriptedSite.ADMISSION
+                                + "validatingadmissionpolicybindings/fleetgate-tenant-cleanup-in-fleetgate-system",
                         "{spec: {paramRef: {namespace: platform}}}");
         new TestedTenant(site().person(), "platform", "moved").provision(Site.CEILINGS);
         tenant.delete().awaitGone();

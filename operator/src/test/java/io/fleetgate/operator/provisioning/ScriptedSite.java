@@ -5,6 +5,7 @@ import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.document.Document;
 import io.fleetgate.document.Documents;
 import io.fleetgate.document.Limits;
+import io.fleetgate.fixture.Shipped;
 import io.fleetgate.object.KindCatalog;
 import io.fleetgate.operator.RunningControllers;
 import io.fleetgate.operator.apiserver.Call;
@@ -18,8 +19,7 @@ import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.tenancy.TenantPolicy;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +41,7 @@ final class ScriptedSite implements AutoCloseable {
         this.site = Site.of(server.clientConfig("person")).created();
         KindCatalog kinds = new KindCatalog(TenancyKinds.OF_ADMISSION);
         for (Document policy : Documents.read(
-                        Files.readAllBytes(Path.of("../deploy/kubernetes/tenants/policies.yaml")), Limits.DEFAULT)
+                        Shipped.text("tenants/policies").getBytes(StandardCharsets.UTF_8), Limits.DEFAULT)
                 .documents()) {
             site.person()
                     .create(

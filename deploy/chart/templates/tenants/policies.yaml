@@ -1,5 +1,7 @@
-# What the API server enforces about tenants by itself, even against a provisioner that is in the wrong hands. Apply it after the CRDs,
-# and delete it before them. It repeats the settings of the processes: docs/tenants.md says what to change here with which.
+{{- /* What the API server enforces about tenants by itself, even against a provisioner that is in the wrong hands. */}}
+{{- if .Values.tenants.enabled }}
+{{- $trusted := include "fleetgate.trusted" . | splitList "," }}
+{{- $protected := concat .Values.tenants.protectedNamespaces (list .Release.Namespace) $trusted | uniq | join "|" | replace "*" ".*" }}
 ---
 # The delegate writes the eight objects of a boundary as they are published, and nothing else.
 apiVersion: admissionregistration.k8s.io/v1
@@ -20,12 +22,12 @@ spec:
         resources: [resourcequotas, limitranges]
   matchConditions:
     - name: delegate
-      expression: request.userInfo.username == 'system:serviceaccount:fleetgate-system:fleetgate-tenant-delegate'
+      expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:fleetgate-tenant-delegate'
   variables:
     - name: subject
-      expression: "'fleetgate-system/openbao-operator-controller'"
+      expression: "'{{ include "fleetgate.tenantSubject" . }}'"
     - name: protected
-      expression: "'^(kube-.*|default|fleetgate-system)$'"
+      expression: "'^({{ $protected }})$'"
     - name: written
       expression: "object == null ? '' : object.metadata.name"
     - name: roleOfBinding
@@ -153,7 +155,7 @@ spec:
         resourceNames: [openbao-operator-tenant-role, openbao-operator-tenant-rolebinding]
   matchConditions:
     - name: delegate
-      expression: request.userInfo.username == 'system:serviceaccount:fleetgate-system:fleetgate-tenant-delegate'
+      expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:fleetgate-tenant-delegate'
     - name: tenant-of-the-namespace
       expression: params.?status.provisionedNamespace.or(params.?spec.targetNamespace).orValue('') == request.namespace
   validations:
@@ -174,18 +176,20 @@ spec:
   paramRef:
     selector: {}
     parameterNotFoundAction: Allow
+{{- range $trusted }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
 metadata:
-  name: fleetgate-tenant-cleanup-trusted
+  name: fleetgate-tenant-cleanup-in-{{ . }}
 spec:
   policyName: fleetgate-tenant-cleanup
   validationActions: [Deny]
   paramRef:
-    namespace: fleetgate-system
+    namespace: {{ quote . }}
     selector: {}
     parameterNotFoundAction: Allow
+{{- end }}
 ---
 # RBAC lets the provisioner patch namespaces and tenants; this says in what.
 apiVersion: admissionregistration.k8s.io/v1
@@ -206,10 +210,10 @@ spec:
         resources: [openbaotenants, openbaotenants/status]
   matchConditions:
     - name: provisioner
-      expression: request.userInfo.username == 'system:serviceaccount:fleetgate-system:fleetgate-provisioner'
+      expression: request.userInfo.username == 'system:serviceaccount:{{ .Release.Namespace }}:fleetgate-provisioner'
   variables:
     - name: protected
-      expression: "'^(kube-.*|default|fleetgate-system)$'"
+      expression: "'^({{ $protected }})$'"
     - name: before
       expression: dyn(oldObject)
     - name: after
@@ -271,9 +275,9 @@ spec:
         oldObject == null || (!has(oldObject.metadata.deletionTimestamp) && object.?spec.targetNamespace != oldObject.?spec.targetNamespace)
   variables:
     - name: isTrusted
-      expression: request.namespace in ['fleetgate-system']
+      expression: request.namespace in {{ toJson $trusted }}
     - name: protected
-      expression: "'^(kube-.*|default|fleetgate-system)$'"
+      expression: "'^({{ $protected }})$'"
     - name: target
       expression: object.?spec.targetNamespace.orValue('')
     - name: begun
@@ -329,7 +333,7 @@ spec:
         resourceNames: [openbao-operator-tenant-rolebinding]
   matchConditions:
     - name: others
-      expression: request.userInfo.username != 'system:serviceaccount:fleetgate-system:fleetgate-tenant-delegate'
+      expression: request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:fleetgate-tenant-delegate'
   validations:
     - message: only the provisioner hands a namespace over; create an OpenBaoTenant for it
       reason: Forbidden
@@ -337,7 +341,7 @@ spec:
         object.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') != 'openbao-operator'
         || (oldObject != null && object.?subjects == oldObject.?subjects
           && oldObject.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') == 'openbao-operator')
-        || authorizer.group('').resource('serviceaccounts').namespace('fleetgate-system').name('fleetgate-tenant-delegate')
+        || authorizer.group('').resource('serviceaccounts').namespace('{{ .Release.Namespace }}').name('fleetgate-tenant-delegate')
           .check('impersonate').allowed()
 ---
 apiVersion: admissionregistration.k8s.io/v1
@@ -347,3 +351,4 @@ metadata:
 spec:
   policyName: fleetgate-tenant-marker
   validationActions: [Deny]
+{{- end }}

@@ -1,4 +1,4 @@
-package io.fleetgate.e2e.rotation;
+package io.fleetgate.e2e.run;
 
 import java.time.Duration;
 import java.util.List;
@@ -11,22 +11,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.function.Executable;
 
 /** Does something again and again on a thread of its own until it is closed, and counts. */
-final class Repeated implements AutoCloseable {
+public final class Repeated implements AutoCloseable {
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
     private final AtomicInteger tries = new AtomicInteger();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
 
-    Repeated(Duration pause, Executable task) {
+    public Repeated(Duration pause, Executable task) {
         var _ = thread.scheduleWithFixedDelay(() -> tryOnce(task), 0, pause.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    int tries() {
+    public int tries() {
         return tries.get();
     }
 
-    List<String> failures() {
+    public List<String> failures() {
         return List.copyOf(failures);
     }
 

@@ -1,0 +1,63 @@
+{{- /* Takes (list $ NAME). */}}
+{{- define "fleetgate.account" }}
+---
+apiVersion: v1
+kind: ServiceAccount
+{{ include "fleetgate.metadata" . }}
+{{- end }}
+
+{{- /* A part of files/roles.yaml; takes (list $ PART). */}}
+{{- define "fleetgate.roles" }}
+{{- $ := first . }}
+{{- range get ($.Files.Get "files/roles.yaml" | fromYaml) (last .) }}
+{{- include "fleetgate.role" (list $ .) }}
+{{- end }}
+{{- end }}
+
+{{- /* A role and its binding; takes (list $ ROLE), written as in files/roles.yaml, perhaps with a namespace, or labels that it gathers. */}}
+{{- define "fleetgate.role" }}
+{{- $ := first . }}
+{{- $role := last . }}
+{{- $where := ternary (printf "\n  namespace: %q" ($role.namespace | default $.Release.Namespace)) "" (eq $role.kind "Role") }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $role.kind }}
+metadata:
+  name: {{ $role.name }}{{ $where }}
+  {{- with $role.aggregatedTo }}
+  labels:
+    {{- range . }}
+    rbac.authorization.k8s.io/aggregate-to-{{ . }}: "true"
+    {{- end }}
+  {{- end }}
+{{- with $role.gathers }}
+aggregationRule:
+  clusterRoleSelectors:
+    {{- range . }}
+    - matchLabels: {fleetgate.io/aggregate-to-{{ . }}: "true"}
+    {{- end }}
+{{- else }}
+rules:
+  {{- range $role.rules }}
+  # {{ .purpose }}
+  - apiGroups: [{{ quote .group }}]
+    resources: {{ toJson .resources }}
+    {{- with .names }}
+    resourceNames: {{ toJson . }}
+    {{- end }}
+    verbs: [{{ join ", " .verbs }}]
+  {{- end }}
+{{- end }}
+{{- with $role.accounts }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: {{ $role.kind }}Binding
+metadata:
+  name: {{ $role.name }}{{ $where }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: {{ $role.kind }}, name: {{ $role.name }}}
+subjects:
+  {{- range . }}
+  - {kind: ServiceAccount, name: {{ . }}, namespace: {{ quote $.Release.Namespace }}}
+  {{- end }}
+{{- end }}
+{{- end }}

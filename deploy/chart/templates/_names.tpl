@@ -1,0 +1,45 @@
+{{- /* Of a component: webhook, operator or provisioner. */}}
+{{- define "fleetgate.labels" -}}
+{app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: {{ . }}}
+{{- end }}
+
+{{- /* Takes (list $ NAME) or (list $ NAME COMPONENT). */}}
+{{- define "fleetgate.metadata" -}}
+metadata:
+  name: fleetgate-{{ index . 1 }}
+  namespace: {{ quote (first .).Release.Namespace }}
+  labels: {{ include "fleetgate.labels" (last .) }}
+{{- end }}
+
+{{- define "fleetgate.trusted" -}}
+{{ .Values.trustedNamespaces | default (list .Release.Namespace) | join "," }}
+{{- end }}
+
+{{- define "fleetgate.tenantSubject" -}}
+{{ .Values.tenants.subject | default (print .Release.Namespace "/openbao-operator-controller") }}
+{{- end }}
+
+{{- /* The name or address by which the API server calls the webhook. */}}
+{{- define "fleetgate.host" -}}
+{{ with .Values.webhook.url }}{{ (urlParse .).hostname }}{{ else }}fleetgate-webhook.{{ .Release.Namespace }}.svc{{ end }}
+{{- end }}
+
+{{- define "fleetgate.certificateSecret" -}}
+{{ get (dict "self" "fleetgate-webhook-tls" "cert-manager" "fleetgate-webhook-issued" "files" .Values.certificates.secretName) .Values.certificates.mode }}
+{{- end }}
+
+{{- /*
+The matchExpressions for the namespaces that are judged; takes (list $ API-GROUP). Those of the cluster itself never are. Trusted
+configs and tenants live in our own, and no Pod of ours needs one to start. Nobody opts out of the boundaries of tenants.
+*/}}
+{{- define "fleetgate.judged" -}}
+{{- $ := first . }}
+{{- $excluded := list "kube-system" "kube-node-lease" }}
+{{- if eq (last .) "solar.opendefense.cloud" }}{{ $excluded = append $excluded $.Release.Namespace }}{{ end }}
+{{- if eq (last .) "openbao.org" -}}
+- {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ toJson $excluded }}}
+{{- else -}}
+- {key: kubernetes.io/metadata.name, operator: NotIn, values: {{ concat $excluded $.Values.admission.excludedNamespaces | uniq | toJson }}}
+- {key: fleetgate.io/admission, operator: NotIn, values: [disabled]}
+{{- end }}
+{{- end }}

@@ -1,0 +1,108 @@
+{{- /* How the webhook is called. Where somebody else writes caBundle, the field is not ours at all, and so no upgrade touches it. */}}
+{{- define "fleetgate.call" -}}
+admissionReviewVersions: [v1]
+sideEffects: None
+matchPolicy: Equivalent
+clientConfig:
+  {{- with .Values.webhook.url }}
+  url: {{ quote . }}
+  {{- else }}
+  service: {namespace: {{ quote .Release.Namespace }}, name: fleetgate-webhook, path: /validate, port: 443}
+  {{- end }}
+  {{- with .Values.webhook.caBundle }}
+  caBundle: {{ . }}
+  {{- end }}
+{{- end }}
+
+{{- /*
+A registration up to its first webhook, the one that may fail closed; takes (list $ NAME WEBHOOK ITS-VALUES).
+That starts with Ignore, and the operator makes it Fail. From then on the field is left out, as Fail is its default: were it written,
+a rollback to this revision would take back the Ignore that an administrator has set in an emergency.
+*/}}
+{{- define "fleetgate.registration" }}
+{{- $ := first . }}
+{{- $name := index . 1 }}
+{{- $webhook := index . 2 }}
+{{- $isToClose := eq (last .).failurePolicy "Fail" }}
+{{- $isClosed := false }}
+{{- range (lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" $name).webhooks }}
+  {{- if eq .name $webhook }}{{ $isClosed = eq .failurePolicy "Fail" }}{{ end }}
+{{- end }}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  name: {{ $name }}
+  labels: {{ include "fleetgate.labels" "webhook" }}
+  annotations:
+    fleetgate.io/fail-closed: {{ ternary $webhook "none" $isToClose }}
+    {{- if eq $.Values.certificates.mode "cert-manager" }}
+    cert-manager.io/inject-ca-from: {{ $.Release.Namespace }}/fleetgate-webhook
+    {{- end }}
+webhooks:
+  - name: {{ $webhook }}
+    {{- include "fleetgate.call" $ | nindent 4 }}
+    timeoutSeconds: {{ (last .).timeoutSeconds }}
+    {{- if not (and $isToClose $isClosed) }}
+    failurePolicy: Ignore
+    {{- end }}
+{{- end }}
+
+{{- /* What a webhook is asked about: every kind of an API group; takes (list $ GROUP OPERATIONS). */}}
+{{- define "fleetgate.asked" -}}
+rules:
+  - apiGroups: [{{ index . 1 }}]
+    apiVersions: [v1alpha1]
+    operations: [{{ last . }}]
+    scope: Namespaced
+    resources:
+      {{- range $path, $_ := (first .).Files.Glob (printf "files/crds/*.%s.yaml" (index . 1)) }}
+      - {{ base $path | splitList "." | first }}
+      {{- end }}
+namespaceSelector:
+  matchExpressions:
+    {{- include "fleetgate.judged" (initial .) | nindent 4 }}
+{{- end }}
+
+{{- define "fleetgate.registrations" }}
+{{- include "fleetgate.registration" (list . "fleetgate" "validate.fleetgate.io" .Values.admission.fleet) }}
+    {{- include "fleetgate.asked" (list . "solar.opendefense.cloud" "CREATE, UPDATE, DELETE") | nindent 4 }}
+    # What is being deleted can lose its finalizers while the webhook is away.
+    matchConditions:
+      - name: more-than-finalizers
+        expression: >-
+          request.operation != 'UPDATE' || !has(oldObject.metadata.deletionTimestamp)
+          || object.?spec != oldObject.?spec || object.metadata.?labels != oldObject.metadata.?labels
+  # A config that nobody could judge does no harm until it is rendered, and then it is judged again.
+  - name: configs.fleetgate.io
+    {{- include "fleetgate.call" . | nindent 4 }}
+    timeoutSeconds: {{ .Values.admission.configs.timeoutSeconds }}
+    failurePolicy: Ignore
+    {{- include "fleetgate.asked" (list . "haproxy-haptic.org" "CREATE, UPDATE, DELETE") | nindent 4 }}
+  # Asked about nothing that is stored. It fails so that the API server says why it cannot call the webhook.
+  - name: canary.fleetgate.io
+    {{- include "fleetgate.call" . | nindent 4 }}
+    timeoutSeconds: 3
+    failurePolicy: Fail
+    rules:
+      - {apiGroups: [solar.opendefense.cloud], apiVersions: [v1alpha1], operations: [CREATE], scope: Namespaced, resources: [renderbindings]}
+    namespaceSelector:
+      matchLabels: {kubernetes.io/metadata.name: {{ quote .Release.Namespace }}}
+    matchConditions:
+      - name: canary
+        expression: request.?dryRun.orValue(false) && request.?name.orValue('') == 'fleetgate-canary'
+{{- if .Values.tenants.enabled }}
+{{- include "fleetgate.registration" (list . "fleetgate-tenants" "tenants.fleetgate.io" .Values.admission.tenants) }}
+    {{- include "fleetgate.asked" (list . "openbao.org" "CREATE, UPDATE") | nindent 4 }}
+    # Finalizers come and go while the webhook is away.
+    matchConditions:
+      - name: new-spec
+        expression: oldObject == null || object.?spec != oldObject.?spec
+  # A deletion is never denied; it is told what it takes away, or waits for.
+  - name: tenant-deletions.fleetgate.io
+    {{- include "fleetgate.call" . | nindent 4 }}
+    timeoutSeconds: {{ .Values.admission.tenants.timeoutSeconds }}
+    failurePolicy: Ignore
+    {{- include "fleetgate.asked" (list . "openbao.org" "DELETE") | nindent 4 }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,123 @@
+{{- /* The arguments of a process; takes (list $ COMPONENT SETTINGS). What other objects depend on cannot be overridden. */}}
+{{- define "fleetgate.arguments" }}
+{{- $ := first . }}
+{{- $fixed := merge (dict
+  "tenancy" (ternary "multi" "single" $.Values.tenants.enabled)
+  "trusted-namespaces" (include "fleetgate.trusted" $)
+  "tenant-subject" (include "fleetgate.tenantSubject" $)
+  "protected-namespaces" (join "," $.Values.tenants.protectedNamespaces)
+  "pod-security-mode" $.Values.tenants.podSecurityMode) (last .) }}
+{{- $given := mergeOverwrite (dict "log-format" "json") $.Values.settings (get $.Values (index . 1)).settings }}
+{{- range concat (keys $fixed) (list "tenant-delegate" "lease-name" "lease-namespace" "leader-elect") }}
+  {{- if hasKey $given . }}
+    {{- fail (printf "settings.%s: is the chart's to set, as its other objects have to agree; remove it, and see values.yaml for what can be chosen" .) }}
+  {{- end }}
+{{- end }}
+{{- range $name, $value := merge $given $fixed }}
+- {{ printf "--%s=%s" $name (ternary $value (toJson $value) (kindIs "string" $value)) | quote }}
+{{- end }}
+{{- end }}
+
+{{- /* Takes (list $ COMPONENT SETTINGS). */}}
+{{- define "fleetgate.deployment" }}
+{{- $ := first . }}
+{{- $component := index . 1 }}
+{{- $own := get $.Values $component }}
+{{- $isWebhook := eq $component "webhook" }}
+{{- $program := ternary "webhook" "operator" $isWebhook }}
+{{- $labels := include "fleetgate.labels" $component }}
+{{- $scheme := ternary "HTTP" "HTTPS" $isWebhook }}
+---
+apiVersion: apps/v1
+kind: Deployment
+{{ include "fleetgate.metadata" (list $ $component) }}
+spec:
+  replicas: {{ $own.replicas }}
+  strategy:
+    rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
+  selector:
+    matchLabels: {{ $labels }}
+  template:
+    metadata:
+      labels: {{ $labels }}
+      {{- with $.Values.pods.annotations }}
+      annotations: {{ toJson . }}
+      {{- end }}
+    spec:
+      serviceAccountName: fleetgate-{{ $component }}
+      enableServiceLinks: false
+      {{- range $field, $value := set (omit $.Values.pods "annotations") "imagePullSecrets" $.Values.image.pullSecrets }}
+      {{- if $value }}
+      {{ $field }}: {{ toJson $value }}
+      {{- end }}
+      {{- end }}
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile: {type: RuntimeDefault}
+      topologySpreadConstraints:
+        - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: {{ $labels }}}}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {{ $labels }}}}}
+      containers:
+        - name: {{ $component }}
+          image: "{{ $.Values.image.repository }}:{{ $.Values.image.tag | default $.Chart.AppVersion }}"
+          imagePullPolicy: {{ $.Values.image.pullPolicy }}
+          command:
+            - /opt/fleetgate/jre/bin/java
+            - "@/opt/fleetgate/fleetgate-{{ $program }}.options"
+            {{- range $own.javaOptions }}
+            - {{ quote . }}
+            {{- end }}
+            - io.fleetgate.{{ $program }}.Main
+          args:
+            {{- include "fleetgate.arguments" . | trim | nindent 12 }}
+          ports:
+            - {name: management, containerPort: 9443}
+            {{- if $isWebhook }}
+            - {name: https, containerPort: 8443}
+            {{- end }}
+          startupProbe: {httpGet: {path: /livez, port: management, scheme: {{ $scheme }}}, periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 60}
+          livenessProbe: {httpGet: {path: /livez, port: management, scheme: {{ $scheme }}}, timeoutSeconds: 5, failureThreshold: 6}
+          readinessProbe: {httpGet: {path: /readyz, port: management, scheme: {{ $scheme }}}, periodSeconds: 5, timeoutSeconds: 5}
+          {{- if $isWebhook }}
+          # Calls go on arriving until every API server has heard that this replica goes.
+          lifecycle: {preStop: {sleep: {seconds: 5}}}
+          {{- end }}
+          resources: {{ toJson $own.resources }}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          volumeMounts:
+            - {name: tmp, mountPath: /tmp}
+            {{- if $isWebhook }}
+            - {name: certificates, mountPath: /etc/fleetgate/certificates, readOnly: true}
+            {{- end }}
+      volumes:
+        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
+        {{- if $isWebhook }}
+        # It may come after the Pod. The key of the CA is not mounted.
+        - name: certificates
+          secret:
+            secretName: {{ include "fleetgate.certificateSecret" $ | quote }}
+            optional: true
+            items: [{key: tls.crt, path: tls.crt}, {key: tls.key, path: tls.key}, {key: ca.crt, path: ca.crt}]
+        {{- end }}
+{{- end }}
+
+{{- /* The operator or the provisioner, and the Service by which its metrics are found; takes (list $ COMPONENT SETTINGS). */}}
+{{- define "fleetgate.controller" }}
+{{- $_ := merge (last .) (dict "listen" "0.0.0.0:9443" "cert-dir" "off") }}
+{{- include "fleetgate.deployment" . }}
+---
+apiVersion: v1
+kind: Service
+{{ include "fleetgate.metadata" (initial .) }}
+spec:
+  clusterIP: None
+  selector: {{ include "fleetgate.labels" (index . 1) }}
+  ports:
+    - {name: management-tls, port: 9443, targetPort: management}
+{{- end }}

@@ -1,0 +1,41 @@
+{{- if eq .Values.certificates.mode "self" }}
+{{- include "fleetgate.roles" (list . "certificates") }}
+{{- else if eq .Values.certificates.mode "cert-manager" }}
+{{- $algorithm := ternary "RSA" "ECDSA" (eq .Values.certificates.key "rsa") }}
+{{- $host := include "fleetgate.host" . }}
+apiVersion: cert-manager.io/v1
+kind: Certificate
+{{ include "fleetgate.metadata" (list . "webhook") }}
+spec:
+  secretName: {{ include "fleetgate.certificateSecret" . }}
+  {{ ternary "ipAddresses" "dnsNames" (regexMatch "^[0-9.]+$|:" $host) }}: [{{ quote $host }}]
+  usages: [digital signature, key encipherment, server auth]
+  privateKey: {algorithm: {{ $algorithm }}, rotationPolicy: Always}
+  issuerRef: {{ .Values.certificates.issuerRef | default (dict "kind" "Issuer" "name" "fleetgate-ca") | toJson }}
+{{- if not .Values.certificates.issuerRef }}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+{{ include "fleetgate.metadata" (list . "ca" "webhook") }}
+spec:
+  ca: {secretName: fleetgate-ca}
+---
+# It keeps its key when it is renewed, so that it vouches for what a replica still serves.
+apiVersion: cert-manager.io/v1
+kind: Certificate
+{{ include "fleetgate.metadata" (list . "ca" "webhook") }}
+spec:
+  secretName: fleetgate-ca
+  isCA: true
+  commonName: Fleetgate CA
+  duration: 87600h0m0s
+  privateKey: {algorithm: {{ $algorithm }}, rotationPolicy: Never}
+  issuerRef: {kind: Issuer, name: fleetgate-self-signed}
+---
+apiVersion: cert-manager.io/v1
+kind: Issuer
+{{ include "fleetgate.metadata" (list . "self-signed" "webhook") }}
+spec:
+  selfSigned: {}
+{{- end }}
+{{- end }}

@@ -1,0 +1,33 @@
+{{- if .Values.networkPolicy.enabled }}
+{{- $apiServers := .Values.networkPolicy.apiServers }}
+# No Pod of ours is reached on another port than these two name.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "fleetgate.metadata" (list . "management") }}
+spec:
+  podSelector:
+    matchLabels: {app.kubernetes.io/name: fleetgate}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 9443, protocol: TCP}]
+      {{- with .Values.networkPolicy.monitoring }}
+      # `fleetgate doctor` comes through an API server.
+      from: {{ concat . $apiServers | toJson }}
+      {{- end }}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+{{ include "fleetgate.metadata" (list . "webhook") }}
+spec:
+  podSelector:
+    matchLabels: {{ include "fleetgate.labels" "webhook" }}
+  policyTypes: [Ingress]
+  ingress:
+    - ports: [{port: 8443, protocol: TCP}]
+      {{- with $apiServers }}
+      from:
+        {{- toYaml . | nindent 8 }}
+        # It learns by a handshake which certificate is served.
+        - podSelector: {matchLabels: {{ include "fleetgate.labels" "operator" }}}
+      {{- end }}
+{{- end }}

@@ -1,0 +1,42 @@
+{{- define "fleetgate.webhook" }}
+{{- include "fleetgate.registrations" . }}
+---
+apiVersion: v1
+kind: Service
+{{ include "fleetgate.metadata" (list . "webhook") }}
+spec:
+  selector: {{ include "fleetgate.labels" "webhook" }}
+  ports:
+    - {name: https, port: 443, targetPort: https}
+    - {name: management, port: 9443, targetPort: management}
+{{- include "fleetgate.deployment" (list . "webhook" (dict
+  "listen" "0.0.0.0:8443"
+  "management-listen" "0.0.0.0:9443"
+  "api-listen" (ternary "127.0.0.1:8444" "off" .Values.dryRun.enabled)
+  "cert-mode" "mounted"
+  "cert-dir" "/etc/fleetgate/certificates"
+  "server-names" (include "fleetgate.host" .)
+  "registration" "fleetgate"
+  "rules-config-map" (print .Release.Namespace "/fleetgate-rules"))) }}
+{{- end }}
+
+{{- /* Helm 4 uninstalls registrations first. Helm 3 would last, after their Service; but it keeps the order within a List. */}}
+{{- if hasPrefix "v3." .Capabilities.HelmVersion.Version }}
+apiVersion: v1
+kind: List
+items:
+  {{- range include "fleetgate.webhook" . | splitList "\n---\n" | rest }}
+  - {{ indent 4 . | trim }}
+  {{- end }}
+{{- else }}
+{{- include "fleetgate.webhook" . }}
+{{- end }}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+{{ include "fleetgate.metadata" (list . "webhook") }}
+spec:
+  maxUnavailable: 1
+  unhealthyPodEvictionPolicy: AlwaysAllow
+  selector:
+    matchLabels: {{ include "fleetgate.labels" "webhook" }}

@@ -1,0 +1,116 @@
+package io.fleetgate.e2e.chart;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.image.Image;
+import io.fleetgate.e2e.process.ManagedProcess;
+import io.fleetgate.e2e.run.Repeated;
+import io.fleetgate.operator.applying.Person;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * One replica of a stored Deployment, as a kubelet would run it: its command in the image, the token of its ServiceAccount, and Secrets
+ * that are kept up to date. Only the addresses that it listens on are others. It is killed when its Service goes.
+ */
+final class Pod implements AutoCloseable {
+    private static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/";
+    private static final Pattern ADDRESS = Pattern.compile("(?<=listen=)[0-9.]+:(\\d+)");
+
+    private final Image files;
+    private final JsonNode spec;
+    private final ManagedProcess process;
+    private final Repeated kubelet;
+
+    /** @param ports those of this machine by those of the container; any other is given a free one */
+    Pod(Release release, String component, Image image, Map<String, Integer> ports)
+            throws IOException, InterruptedException {
+        ControlPlane controlPlane = release.controlPlane();
+        String name = component + "-" + System.nanoTime();
+        files = image.copy(name);
+        spec = release.person()
+                .get("apis/apps/v1/namespaces/$NS/deployments/fleetgate-" + component)
+                .at("/spec/template/spec");
+        files.mount(
+                ACCOUNT + "token",
+                controlPlane.serviceAccountToken(
+                        release.namespace(), spec.path("serviceAccountName").asText()));
+        files.mount(ACCOUNT + "ca.crt", Files.readString(controlPlane.caCertificate()));
+        files.mount(ACCOUNT + "namespace", release.namespace());
+        mountSecrets(release.person());
+        Stream<String> line = Stream.of("command", "args")
+                .flatMap(list -> spec.at("/containers/0/" + list).valueStream())
+                .map(word -> ADDRESS.matcher(word.asText())
+                        .replaceAll(address -> "127.0.0.1:" + ports.getOrDefault(address.group(1), 0)));
+        process = ManagedProcess.start(
+                name,
+                files.command(Stream.concat(
+                        Stream.of(
+                                "KUBERNETES_SERVICE_HOST=127.0.0.1",
+                                "KUBERNETES_SERVICE_PORT="
+                                        + URI.create(controlPlane.url()).getPort()),
+                        line)),
+                controlPlane.logs());
+        kubelet = new Repeated(Duration.ofMillis(200), () -> {
+            mountSecrets(release.person());
+            if (!release.person().finds("services/fleetgate-" + component)) {
+                process.kill();
+            }
+        });
+    }
+
+    ManagedProcess process() {
+        return process;
+    }
+
+    /** Returns its URL. */
+    String awaitReady() throws InterruptedException {
+        return process.awaitLine("^ready (.*)", Release.LIMIT).group(1);
+    }
+
+    /** Returns the line. */
+    String awaitLog(String pattern) throws InterruptedException {
+        return process.awaitErrorLine("^.*" + pattern + ".*", Release.LIMIT).group();
+    }
+
+    @Override
+    public void close() {
+        kubelet.close();
+        process.close();
+    }
+
+    private void mountSecrets(Person person) throws IOException {
+        for (JsonNode mount : spec.at("/containers/0/volumeMounts")) {
+            JsonNode secret = spec.path("volumes")
+                    .valueStream()
+                    .filter(volume -> volume.path("name").equals(mount.path("name")))
+                    .findFirst()
+                    .orElseThrow()
+                    .path("secret");
+            if (!secret.isMissingNode()) {
+                project(
+                        secret.path("items"),
+                        person.get("secrets/" + secret.path("secretName").asText())
+                                .path("data"),
+                        mount.path("mountPath").asText());
+            }
+        }
+    }
+
+    private void project(JsonNode items, JsonNode data, String folder) throws IOException {
+        for (JsonNode item : items) {
+            JsonNode value = data.path(item.path("key").asText());
+            if (value.isTextual()) {
+                files.mount(
+                        folder + "/" + item.path("path").asText(),
+                        new String(value.binaryValue(), StandardCharsets.UTF_8));
+            }
+        }
+    }
+}

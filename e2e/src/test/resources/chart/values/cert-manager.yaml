@@ -1,0 +1,1 @@
+certificates: {mode: cert-manager, key: rsa}

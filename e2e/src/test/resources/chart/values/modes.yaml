@@ -1,0 +1,5 @@
+rules:
+  valid-selector: {namespaces: {sandbox: off, staging: warn, production: enforce}}
+  no-effect: off
+  registry-hostname: {mode: "off", namespaces: {production: enforce}}
+  blast-radius: {targets: 1000000}
