@@ -18,7 +18,7 @@
       <groupId>io.fleetgate</groupId>
       <artifactId>fleetgate-haproxy</artifactId>
     </dependency>
-    <!-- The settings of the processes alone: neither a client of a cluster nor a log comes with them. -->
+    <!-- Without their log. -->
     <dependency>
       <groupId>io.fleetgate</groupId>
       <artifactId>fleetgate-process</artifactId>
@@ -34,7 +34,7 @@
       <artifactId>fleetgate-cluster</artifactId>
       <exclusions>
         <exclusion>
-          <groupId>*</groupId>
+          <groupId>ch.qos.logback</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -51,5 +51,34 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.fleetgate</groupId>
+      <artifactId>fleetgate-certs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <artifactId>jackson-dataformat-yaml</artifactId>
+    </dependency>
   </dependencies>
+
+  <build>
+    <!-- What the doctor holds a cluster against. -->
+    <resources>
+      <resource>
+        <directory>../deploy/crds</directory>
+        <targetPath>io/fleetgate/cli/doctor</targetPath>
+      </resource>
+      <resource>
+        <directory>../deploy/chart/files</directory>
+        <includes>
+          <include>roles.yaml</include>
+        </includes>
+        <targetPath>io/fleetgate/cli/doctor</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -58,7 +58,6 @@ final class CommonOptions {
     @Spec(Spec.Target.MIXEE)
     void setSubcommand(CommandSpec subcommand) {
         scope.addTo(subcommand);
-        HelpOption.addTo(subcommand);
     }
 
     List<Path> files() {

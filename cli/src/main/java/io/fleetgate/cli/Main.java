@@ -1,6 +1,8 @@
 package io.fleetgate.cli;
 
 import io.fleetgate.cli.input.InputException;
+import io.fleetgate.cluster.KubeconfigException;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -28,7 +30,9 @@ public final class Main {
         CommandLine commandLine = new CommandLine(new Main())
                 .addSubcommand(new ValidateCommand(console))
                 .addSubcommand(new RenderCommand(console))
-                .addSubcommand(new BenchRenderCommand(console));
+                .addSubcommand(new BenchRenderCommand(console))
+                .addSubcommand(new DoctorCommand(console));
+        commandLine.getSubcommands().values().forEach(subcommand -> HelpOption.addTo(subcommand.getCommandSpec()));
         HelpOption.addTo(commandLine.getCommandSpec());
         commandLine.setUsageHelpWidth(HELP_WIDTH);
         commandLine.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
@@ -59,6 +63,8 @@ public final class Main {
         return switch (exception) {
             case UsageException wrong -> said(console, wrong.getMessage(), ExitCode.USAGE);
             case InputException unreadable -> said(console, unreadable.getMessage(), ExitCode.USAGE);
+            case KubeconfigException unusable -> said(console, unusable.getMessage(), ExitCode.USAGE);
+            case IOException unanswered -> said(console, unanswered.getMessage(), ExitCode.UNDECIDED);
             default -> {
                 exception.printStackTrace(console.err());
                 yield BUG;

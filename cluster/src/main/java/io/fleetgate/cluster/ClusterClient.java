@@ -4,9 +4,17 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.HttpClient;
+import io.fabric8.kubernetes.client.internal.CertUtils;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -46,9 +54,12 @@ public final class ClusterClient {
             Config config = kubeconfig
                     .map(file -> Config.fromKubeconfig(file.toFile()))
                     .orElseGet(() -> Config.autoConfigure(null));
+            if (hasEcKey(config)) {
+                config.setClientKeyAlgo("EC");
+            }
             change.accept(config);
             return create(config);
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             // The client fails in many types, and quotes the file, tokens and keys included: none of it goes on.
             throw new KubeconfigException(
                     kubeconfig.map(file -> "the kubeconfig " + file).orElse("the kubeconfig")
@@ -73,5 +84,23 @@ public final class ClusterClient {
         // again does not do so on the same dead connection.
         config.setHttp2Disable(true);
         return builder.withConfig(config).build();
+    }
+
+    /** The client takes every key in PKCS#8 for one of RSA. */
+    private static boolean hasEcKey(Config config) throws IOException {
+        if (config.getClientKeyData() == null && config.getClientKeyFile() == null) {
+            return false;
+        }
+        try (InputStream pem =
+                CertUtils.getInputStreamFromDataOrFile(config.getClientKeyData(), config.getClientKeyFile())) {
+            String base64 =
+                    new String(pem.readAllBytes(), StandardCharsets.US_ASCII).replaceAll("-----[A-Z ]+-----", "");
+            KeyFactory.getInstance("EC")
+                    .generatePrivate(
+                            new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64)));
+            return true;
+        } catch (GeneralSecurityException | IllegalArgumentException another) {
+            return false;
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.fleetgate.cluster;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
+import io.fleetgate.cluster.review.AccessReviews;
 import java.util.Set;
 
 /**
@@ -17,6 +18,10 @@ public final class ClientReads {
             "Config.fromKubeconfig",
             "Config.setRequestRetryBackoffLimit",
             "Config.setHttp2Disable",
+            "Config.getClientKeyData",
+            "Config.getClientKeyFile",
+            "Config.setClientKeyAlgo",
+            "internal.CertUtils.getInputStreamFromDataOrFile",
             "Config.setConnectionTimeout",
             "Config.setRequestTimeout",
             "KubernetesClientBuilder.<init>",
@@ -42,10 +47,12 @@ public final class ClientReads {
 
     /**
      * Whether an access is a call into the client that is not known to read only. A method goes by its class with package and
-     * outer class: other classes of the client have a Builder inside too, and theirs build writes.
+     * outer class: other classes of the client have a Builder inside too, and theirs build writes. Reviews are sent by POST, and store nothing.
      */
     public static boolean mayWrite(JavaAccess<?> access) {
         String owner = access.getTargetOwner().getName();
-        return owner.startsWith(CLIENT) && !READING.contains(owner.substring(CLIENT.length()) + "." + access.getName());
+        return owner.startsWith(CLIENT)
+                && !access.getOriginOwner().isEquivalentTo(AccessReviews.class)
+                && !READING.contains(owner.substring(CLIENT.length()) + "." + access.getName());
     }
 }

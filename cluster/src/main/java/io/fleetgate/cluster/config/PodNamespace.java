@@ -14,7 +14,7 @@ public final class PodNamespace {
 
     private PodNamespace() {}
 
-    /** The namespace that the file names; where there is no file, that of {@code POD_NAMESPACE}, else the usual one.
+    /** The namespace that the file names; that of the installation where there is no file.
      *
      * @throws IOException when there is a file and it cannot be read
      */
@@ -22,7 +22,7 @@ public final class PodNamespace {
         try {
             return Files.readString(file).strip();
         } catch (NoSuchFileException e) {
-            return System.getenv().getOrDefault("POD_NAMESPACE", OUTSIDE_OF_A_POD);
+            return OUTSIDE_OF_A_POD;
         }
     }
 }

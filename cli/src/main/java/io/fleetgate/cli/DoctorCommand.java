@@ -1,0 +1,102 @@
+package io.fleetgate.cli;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.cli.doctor.Ailment;
+import io.fleetgate.cli.doctor.Diagnosis;
+import io.fleetgate.cli.doctor.Doctor;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.text.DnsLabel;
+import io.fleetgate.text.PrintableText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** What is wrong with an installation, and what mends it. */
+@Command(
+        name = "doctor",
+        description = "Examines the installation in a cluster; changes nothing.",
+        footer = "%nExample:%n  fleetgate doctor --namespace fleetgate-system",
+        sortOptions = false,
+        abbreviateSynopsis = true)
+final class DoctorCommand implements Callable<Integer> {
+    private static final int MOST_SHOWN = 20;
+
+    private final Console console;
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "How to reach the cluster; without it as kubectl does.")
+    private Optional<Path> kubeconfig = Optional.empty();
+
+    @Option(
+            names = {"-n", "--namespace"},
+            paramLabel = "NAME",
+            description = "Where Fleetgate is installed. Default: fleetgate-system.")
+    private String namespace = "fleetgate-system";
+
+    @Option(
+            names = "--stuck-after",
+            paramLabel = "SECONDS",
+            description = "How long an object may be Terminating. Default: 600.")
+    private int stuckAfter = 600;
+
+    DoctorCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        if (!DnsLabel.isValid(namespace)) {
+            throw new UsageException("--namespace=" + namespace + " cannot be a namespace");
+        }
+        try (KubernetesClient client = ClusterClient.create(kubeconfig)) {
+            List<ExitCode> codes = new ArrayList<>();
+            Doctor.examine(client, namespace, Duration.ofSeconds(stuckAfter), Instant.now())
+                    .forEach(diagnosis -> codes.add(print(diagnosis)));
+            return ExitCode.worst(codes).number();
+        }
+    }
+
+    private ExitCode print(Diagnosis diagnosis) {
+        return switch (diagnosis) {
+            case Diagnosis.Unknown(String check, String why) -> {
+                line("unknown  " + check);
+                line("    " + why);
+                yield ExitCode.UNDECIDED;
+            }
+            case Diagnosis.Made(String check, List<Ailment> ailments) -> {
+                line((ailments.isEmpty() ? "ok       " : "problem  ") + check);
+                print(ailments);
+                yield ailments.isEmpty() ? ExitCode.OK : ExitCode.DENIED;
+            }
+        };
+    }
+
+    /** A command that mends several is said once, after them. */
+    private void print(List<Ailment> ailments) {
+        ailments.stream()
+                .limit(MOST_SHOWN)
+                .collect(Collectors.groupingBy(Ailment::command, LinkedHashMap::new, Collectors.toList()))
+                .forEach((command, mended) -> {
+                    mended.forEach(ailment -> line("    " + ailment.sentence()));
+                    line("    $ " + command);
+                });
+        if (ailments.size() > MOST_SHOWN) {
+            line("    and " + (ailments.size() - MOST_SHOWN) + " more");
+        }
+    }
+
+    private void line(String text) {
+        console.out().println(PrintableText.onOneLine(text));
+    }
+}

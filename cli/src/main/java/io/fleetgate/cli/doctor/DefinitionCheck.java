@@ -1,0 +1,67 @@
+package io.fleetgate.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.object.Kind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Whether the cluster has the CRDs that this program was built with. */
+record DefinitionCheck(Installation installation) {
+    /** Their own operator may have brought better ones. */
+    private static final Set<Kind<?>> OF_OTHERS = Set.of(OpenBaoKinds.CLUSTER, OpenBaoKinds.RESTORE);
+
+    List<Ailment> drift() throws IOException {
+        List<Ailment> found = new ArrayList<>();
+        for (Kind<?> kind : installation.kinds()) {
+            String name = kind.plural() + "." + kind.groupKind().group();
+            flaw(kind, name)
+                    .ifPresent(flaw -> found.add(new Ailment(
+                            "the CustomResourceDefinition " + name + " " + flaw, installation.reinstall())));
+        }
+        return found;
+    }
+
+    private Optional<String> flaw(Kind<?> kind, String name) throws IOException {
+        JsonNode live = installation.find("apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + name);
+        if (live.isMissingNode()) {
+            return Optional.of("is missing");
+        }
+        return OF_OTHERS.contains(kind)
+                ? Optional.empty()
+                : differences(essence(Installation.shipped(name + ".yaml"), kind), essence(live, kind), kind.version())
+                        .findFirst()
+                        .map(path -> "differs from that of this version at "
+                                + path.replace(".schema.openAPIV3Schema", "").replace(".properties.", "."));
+    }
+
+    private static JsonNode essence(JsonNode definition, Kind<?> kind) {
+        return definition
+                .at("/spec/versions")
+                .valueStream()
+                .filter(version -> version.path("name").asText().equals(kind.version()))
+                .<JsonNode>map(version -> version.<ObjectNode>deepCopy().retain("served", "schema", "subresources"))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
+    }
+
+    private static Stream<String> differences(JsonNode wanted, JsonNode live, String path) {
+        if (wanted.isObject() && live.isObject()) {
+            return Stream.concat(wanted.propertyStream(), live.propertyStream())
+                    .map(Map.Entry::getKey)
+                    .distinct()
+                    .flatMap(field -> differences(wanted.path(field), live.path(field), path + "." + field));
+        }
+        boolean isSame = (wanted.isNumber() && live.isNumber())
+                ? wanted.decimalValue().compareTo(live.decimalValue()) == 0
+                : wanted.equals(live);
+        return isSame ? Stream.empty() : Stream.of(path);
+    }
+}

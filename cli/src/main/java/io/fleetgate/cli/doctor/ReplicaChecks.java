@@ -1,0 +1,164 @@
+package io.fleetgate.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.registration.InstalledRegistration;
+import io.fleetgate.text.DnsSubdomain;
+import io.fleetgate.text.FirstFew;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Whether the API server finds replicas of the webhook, trusts them and gets decisions from them. Each is asked once. */
+final class ReplicaChecks {
+    private static final Duration SOON = Duration.ofDays(14);
+
+    private final Installation installation;
+    private final Instant now;
+    private @Nullable List<ReplicaStatus> replicas;
+
+    ReplicaChecks(Installation installation, Instant now) {
+        this.installation = installation;
+        this.now = now;
+    }
+
+    List<Ailment> endpoints() throws IOException {
+        String describe = installation.ofPods("describe pods", "webhook");
+        if (call().has("url")) {
+            return replicas().getFirst() instanceof ReplicaStatus.Silent(String url, String why)
+                    ? List.of(new Ailment("nobody answers at " + url + ": " + why, describe))
+                    : List.of();
+        }
+        long ready = endpointsOfService().stream()
+                .filter(endpoint -> endpoint.at("/conditions/ready").asBoolean(true))
+                .map(endpoint -> endpoint.path("targetRef"))
+                .distinct()
+                .count();
+        return ready > 1
+                ? List.of()
+                : List.of(new Ailment(
+                        "the Service fleetgate-webhook has "
+                                + (ready == 0 ? "no ready endpoint" : "one ready endpoint, and none to take its place"),
+                        describe));
+    }
+
+    List<Ailment> trust() throws IOException {
+        List<JsonNode> webhooks = installation.registrations().stream()
+                .flatMap(InstalledRegistration::webhooks)
+                .toList();
+        String command = installation.issuesCertificates()
+                ? "kubectl rollout restart deployment fleetgate-operator --namespace " + installation.namespace()
+                : installation.reinstall();
+        if (replicas().stream().findFirst().orElse(null) instanceof ReplicaStatus.Distrusted(String url)) {
+            return List.of(new Ailment("the caBundle does not trust what is served at " + url, command));
+        }
+        return ofEach(replica -> {
+            List<String> distrusting = webhooks.stream()
+                    .filter(webhook -> !replica.chain().isEmpty()
+                            && !bundle(webhook.path("clientConfig")).trusts(replica.chain(), now))
+                    .map(webhook -> webhook.path("name").asText())
+                    .toList();
+            return distrusting.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new Ailment(
+                            "the caBundle of " + FirstFew.of(distrusting) + " does not trust what " + replica.name()
+                                    + " serves",
+                            command));
+        });
+    }
+
+    List<Ailment> expiry() throws IOException {
+        List<X509Certificate> authorities = bundle(call()).certificates();
+        String command = installation.issuesCertificates()
+                ? "kubectl annotate secret fleetgate-webhook-tls --namespace " + installation.namespace()
+                        + " --overwrite fleetgate.io/rotate=\"$(date)\""
+                : "kubectl get secrets --namespace " + installation.namespace()
+                        + " --field-selector type=kubernetes.io/tls  # have its issuer renew it";
+        return ofEach(replica -> Stream.concat(
+                        ends(replica.chain()), ends(authorities).max(Comparator.naturalOrder()).stream())
+                .min(Comparator.naturalOrder())
+                .filter(now.plus(SOON)::isAfter)
+                .map(end -> new Ailment(
+                        "the certificate of " + replica.name() + (end.isBefore(now) ? " expired at " : " expires at ")
+                                + end,
+                        command)));
+    }
+
+    List<Ailment> readiness() throws IOException {
+        return ofEach(replica -> replica.missing().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Ailment(
+                        replica.name() + " is not ready: " + FirstFew.of(replica.missing()),
+                        installation.ofPods("logs", "webhook"))));
+    }
+
+    /** That nothing is wrong is said only where every replica has answered. */
+    private List<Ailment> ofEach(Function<ReplicaStatus.Told, Optional<Ailment>> check) throws IOException {
+        List<Ailment> found = new ArrayList<>();
+        List<String> unknown =
+                new ArrayList<>(replicas().isEmpty() ? List.of("there is no replica to ask") : List.of());
+        for (ReplicaStatus replica : replicas()) {
+            switch (replica) {
+                case ReplicaStatus.Told told -> check.apply(told).ifPresent(found::add);
+                case ReplicaStatus.Distrusted(String name) -> unknown.add(name + " is not trusted");
+                case ReplicaStatus.Silent(String name, String why) -> unknown.add(name + " cannot be asked: " + why);
+            }
+        }
+        if (found.isEmpty() && !unknown.isEmpty()) {
+            throw new IOException(unknown.getFirst());
+        }
+        return found;
+    }
+
+    private List<ReplicaStatus> replicas() throws IOException {
+        if (replicas == null) {
+            JsonNode call = call();
+            replicas = call.has("url")
+                    ? List.of(ReplicaStatus.at(call.path("url").asText(), bundle(call)))
+                    : endpointsOfService().stream()
+                            .map(endpoint -> endpoint.at("/targetRef/name").asText())
+                            .filter(DnsSubdomain::isValid)
+                            .distinct()
+                            .sorted()
+                            .map(pod -> ReplicaStatus.ofPod(installation, pod))
+                            .toList();
+        }
+        return replicas;
+    }
+
+    private JsonNode call() throws IOException {
+        return installation.registrations().stream()
+                .flatMap(InstalledRegistration::webhooks)
+                .findFirst()
+                .orElse(MissingNode.getInstance())
+                .path("clientConfig");
+    }
+
+    private List<JsonNode> endpointsOfService() throws IOException {
+        return installation
+                .find("apis/discovery.k8s.io/v1/namespaces/" + installation.namespace()
+                        + "/endpointslices?labelSelector=kubernetes.io/service-name%3Dfleetgate-webhook")
+                .path("items")
+                .valueStream()
+                .flatMap(slice -> slice.path("endpoints").valueStream())
+                .toList();
+    }
+
+    private static Stream<Instant> ends(List<X509Certificate> certificates) {
+        return certificates.stream()
+                .map(certificate -> certificate.getNotAfter().toInstant());
+    }
+
+    private static CaBundle bundle(JsonNode call) {
+        return CaBundle.ofField(call.path("caBundle").asText());
+    }
+}

@@ -1,0 +1,15 @@
+package io.fleetgate.cluster.review;
+
+/**
+ * One thing to do, in the words of a SubjectAccessReview.
+ *
+ * @param resource the plural, perhaps with {@code /subresource}
+ * @param namespace empty for all
+ * @param name empty for all
+ */
+public record Access(String verb, String group, String resource, String namespace, String name) {
+    @Override
+    public String toString() {
+        return verb + " " + resource + (name.isEmpty() ? "" : " " + name);
+    }
+}

@@ -1,0 +1,71 @@
+package io.fleetgate.cluster.review;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.http.HttpRequest;
+import io.fabric8.kubernetes.client.http.HttpResponse;
+import io.fleetgate.cluster.read.ReadFailure;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Asks an API server about somebody else. Nothing is remembered. */
+public record AccessReviews(KubernetesClient client) {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final int PATIENCE_SECONDS = 3;
+
+    /**
+     * Whether somebody may do something.
+     *
+     * @throws IOException where the API server does not say
+     */
+    public boolean allows(User user, Access access) throws IOException {
+        ObjectNode spec = JSON.createObjectNode()
+                .put("user", user.name())
+                .put("uid", user.uid())
+                .putPOJO("groups", user.groups())
+                .putPOJO("extra", user.extra());
+        String[] resource = access.resource().split("/", 2);
+        spec.putObject("resourceAttributes")
+                .put("verb", access.verb())
+                .put("group", access.group())
+                .put("resource", resource[0])
+                .put("subresource", resource.length > 1 ? resource[1] : "")
+                .put("namespace", access.namespace())
+                .put("name", access.name());
+        return status("authorization.k8s.io/v1/subjectaccessreviews", spec)
+                .path("allowed")
+                .asBoolean();
+    }
+
+    private JsonNode status(String resource, ObjectNode spec) throws IOException {
+        HttpRequest request = client.getHttpClient()
+                .newHttpRequestBuilder()
+                .uri(client.getMasterUrl() + "apis/" + resource)
+                .post("application/json", JSON.writeValueAsString(Map.of("spec", spec)))
+                .timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .build();
+        try {
+            HttpResponse<String> answer =
+                    client.getHttpClient().sendAsync(request, String.class).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            if (!answer.isSuccessful()) {
+                throw ReadFailure.answered(answer.code(), Duration.ZERO);
+            }
+            return JSON.readTree(answer.body()).path("status");
+        } catch (JsonProcessingException e) {
+            throw ReadFailure.malformed("it is no JSON");
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException("the API server does not answer a review", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted during a review");
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.fleetgate.e2e.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.certs.CertificateFile;
+import io.fleetgate.certs.CertificateSet;
+import io.fleetgate.certs.SubjectAltNames;
+import io.fleetgate.cluster.live.ServedKind;
+import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.fixture.Golden;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One planted fault for each check; where the doctor's command mends it, that command is run. */
+class DoctorE2E {
+    private static final String PATCH = "kubectl patch validatingwebhookconfiguration fleetgate --type=json --patch=";
+
+    @AutoClose
+    private static Release release;
+
+    private static Pod webhook;
+    private static Pod operator;
+
+    @BeforeAll
+    static void install() throws IOException, InterruptedException {
+        release = new Release(Helm.SERVER_SIDE_APPLY, "fleetgate-system");
+        release.install("").output();
+        webhook = release.start("webhook");
+        operator = release.start("operator");
+        webhook.awaitReady();
+        release.awaitClosed();
+        doctor("").output();
+    }
+
+    @AfterEach
+    void allIsWellAgain() throws IOException, InterruptedException {
+        release.await(
+                () -> doctor("").succeeded() && release.trusted().certificates().size() == 1);
+    }
+
+    @Test
+    void aSoundInstallationPassesEveryCheck() throws IOException, InterruptedException {
+        assertSaid("sound", doctor(""), 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            definitions | kubectl patch crd releases.solar.opendefense.cloud --type=json --patch='[{op: remove, path: /spec/versions/0/schema/openAPIV3Schema/properties/spec/properties/priority}]'
+            rights      | kubectl delete rolebinding fleetgate-webhook-rules --namespace fleetgate-system
+            scope       | PATCH'[{op: remove, path: /webhooks/0/namespaceSelector}]'
+            held-open   | PATCH'[{op: add, path: /metadata/annotations/fleetgate.io~1fail-open, value: "true"}, {op: add, path: /webhooks/0/failurePolicy, value: Ignore}]'
+            deleted     | kubectl delete validatingwebhookconfiguration fleetgate
+            """)
+    void whatWasChangedByHandIsFoundAndItsCommandMendsIt(String golden, String fault)
+            throws IOException, InterruptedException {
+        release.shell(fault.replace("PATCH", PATCH)).output();
+
+        assertSaidAndMend(golden);
+    }
+
+    @Test
+    void aFinalizerOfSomebodyWhoIsGoneCanBeTakenOff() throws IOException, InterruptedException {
+        String grants = ServedKind.namespaced(SolarKinds.REFERENCE_GRANT).path("default");
+        release.person()
+                .create(
+                        grants,
+                        "{apiVersion: solar.opendefense.cloud/v1alpha1, kind: ReferenceGrant, metadata: {name: held, finalizers: [example.com/hold]}, spec: {}}");
+        release.person().delete(grants + "/held");
+
+        assertThat(release.shell("fleetgate doctor").exitCode()).isZero();
+        assertSaidAndMend("finalizers");
+    }
+
+    @Test
+    void aWrongBundleThatNoOperatorPutsBackIsFound() throws IOException, InterruptedException {
+        operator.close();
+        release.publish(
+                CertificateSet.issue(SubjectAltNames.loopback(), Instant.now()).text(CertificateFile.CA_CERTIFICATE));
+        Completed said = doctor("");
+        operator = release.start("operator");
+
+        assertSaid("ca-bundle", said, 1);
+    }
+
+    @Test
+    void aCertificateThatNobodyRenewsIsFoundBeforeItExpires() throws IOException, InterruptedException {
+        operator.close();
+        Instant longAgo = Instant.now().minus(Duration.ofDays(360));
+        CertificateSet old = CertificateSet.issue(SubjectAltNames.loopback(), longAgo);
+        ObjectNode files = JsonNodeFactory.instance.objectNode();
+        old.contents().forEach((file, text) -> files.put(file.fileName(), text));
+        release.person().patch("secrets/fleetgate-webhook-tls", "{stringData: " + files + "}");
+        release.publish(old.text(CertificateFile.CA_CERTIFICATE));
+        webhook.awaitLog(CaBundle.read(old.text(CertificateFile.CERTIFICATE))
+                .certificates()
+                .getFirst()
+                .getSerialNumber()
+                .toString(16));
+        Completed said = doctor("");
+        operator = release.start("operator");
+
+        assertSaid("expiry", said, 1);
+    }
+
+    @Test
+    void aWebhookThatIsAwayIsFoundAndWhatItWouldSayIsUnknown() throws IOException, InterruptedException {
+        webhook.close();
+        Completed said = doctor("");
+        webhook = release.start("webhook");
+        webhook.awaitReady();
+
+        assertSaid("endpoints", said, 1);
+    }
+
+    @Test
+    void aStoreThatCannotBeReadIsFoundWithItsCause() throws IOException, InterruptedException {
+        release.shell("kubectl delete crd registrybindings.solar.opendefense.cloud")
+                .output();
+        webhook.awaitLog("RegistryBinding.*counts no longer");
+
+        assertSaidAndMend("stores");
+    }
+
+    @Test
+    void whoMayNotLookIsToldSoAndNothingIsCalledSound() throws IOException, InterruptedException {
+        Completed said = doctor("--kubeconfig="
+                + release.controlPlane()
+                        .serviceAccountKubeconfig("default", "default")
+                        .toAbsolutePath());
+
+        assertThat(said.exitCode()).isEqualTo(3);
+        assertThat(said.stdout()).isEmpty();
+        assertThat(said.stderr()).contains("deployments/fleetgate-operator", "403");
+    }
+
+    private static void assertSaidAndMend(String golden) throws IOException, InterruptedException {
+        Completed said = doctor("");
+        for (String command : said.stdout()
+                .lines()
+                .filter(line -> line.startsWith("    $ ") && !line.contains("--selector"))
+                .toList()) {
+            release.shell(command.substring(6)).output();
+        }
+        assertSaid(golden, said, 1);
+    }
+
+    private static void assertSaid(String golden, Completed said, int exitCode) throws IOException {
+        assertThat(said.stderr()).isEmpty();
+        Golden.assertPrinted(
+                "doctor/" + golden + ".txt",
+                said.stdout()
+                        .replace(release.address("8443"), "WEBHOOK")
+                        .replaceAll("\\d{4}-\\S+Z", "TIME")
+                        .getBytes(StandardCharsets.UTF_8));
+        assertThat(said.exitCode()).isEqualTo(exitCode);
+    }
+
+    private static Completed doctor(String options) throws IOException, InterruptedException {
+        return release.shell("fleetgate doctor --stuck-after=0 " + options);
+    }
+}
