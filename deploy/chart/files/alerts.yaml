@@ -3,10 +3,10 @@ groups:
   - name: fleetgate
     rules:
       - alert: FleetgateWebhookDown
-        expr: absent(fleetgate_admission_duration_seconds_count)
+        expr: absent(fleetgate_ready == 1)
         for: 2m
         labels: {severity: critical}
-        annotations: {summary: "No replica of the webhook runs."}
+        annotations: {summary: "No replica of the webhook is ready."}
       - alert: FleetgateAdmissionOpen
         expr: max(fleetgate_operator_admission_open) == 1
         for: 15m

@@ -3,6 +3,7 @@
 admissionReviewVersions: [v1]
 sideEffects: None
 matchPolicy: Equivalent
+objectSelector: {}
 clientConfig:
   {{- with .Values.webhook.url }}
   url: {{ quote . }}
@@ -10,13 +11,13 @@ clientConfig:
   service: {namespace: {{ quote .Release.Namespace }}, name: fleetgate-webhook, path: /validate, port: 443}
   {{- end }}
   {{- with .Values.webhook.caBundle }}
-  caBundle: {{ . }}
+  caBundle: {{ nospace . }}
   {{- end }}
 {{- end }}
 
 {{- /*
 A registration up to its first webhook, the one that may fail closed; takes (list $ NAME WEBHOOK ITS-VALUES).
-That starts with Ignore, and the operator makes it Fail. From then on the field is left out, as Fail is its default: were it written,
+That starts with Ignore, also at a new address, and the operator makes it Fail. From then on the field is left out, as Fail is its default: were it written,
 a rollback to this revision would take back the Ignore that an administrator has set in an emergency.
 */}}
 {{- define "fleetgate.registration" }}
@@ -26,7 +27,7 @@ a rollback to this revision would take back the Ignore that an administrator has
 {{- $isToClose := eq (last .).failurePolicy "Fail" }}
 {{- $isClosed := false }}
 {{- range (lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" $name).webhooks }}
-  {{- if eq .name $webhook }}{{ $isClosed = eq .failurePolicy "Fail" }}{{ end }}
+  {{- if eq .name $webhook }}{{ $isClosed = and (eq .failurePolicy "Fail") (eq (.clientConfig.url | default "") $.Values.webhook.url) }}{{ end }}
 {{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -17,6 +17,14 @@
   {{- fail "certificates.mode: this cluster has no cert-manager; install it first, or use certificates.mode=self (helm template needs --api-versions=cert-manager.io/v1)" }}
 {{- end }}
 
+{{- if lt (int .Values.webhook.replicas) 2 }}
+  {{- fail "webhook.replicas: with fewer than 2, the loss of one Pod refuses every change of the fleet; run at least 2" }}
+{{- end }}
+
+{{- if and .Values.networkPolicy.monitoring (not .Values.networkPolicy.apiServers) }}
+  {{- fail "networkPolicy.apiServers: must be set beside networkPolicy.monitoring, as the doctor comes through them; name their addresses" }}
+{{- end }}
+
 {{- range $use, $entries := .Values.templates }}
   {{- range $i, $entry := $entries }}
     {{- if eq (empty $entry.namespaces) (empty $entry.clusterWide) }}

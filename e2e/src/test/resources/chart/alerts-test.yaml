@@ -6,7 +6,7 @@ tests:
       - {series: 'fleetgate_admission_requests_total{outcome="allowed"}', values: 0+10x180}
       - {series: 'fleetgate_admission_duration_seconds_bucket{le="+Inf"}', values: 0+100x180}
       - {series: 'fleetgate_operator_quiet', values: 0x180}
-      - {series: 'fleetgate_admission_duration_seconds_count', values: 1x60 stale}
+      - {series: 'fleetgate_ready', values: 1x60 0x120}
       - {series: 'fleetgate_operator_admission_open', values: 0x60 1x120}
       - {series: 'fleetgate_admission_requests_total{outcome="undecided"}', values: 0x60 1+1x120}
       - {series: 'fleetgate_admission_duration_seconds_bucket{le="0.5"}', values: 0+100x60 6090+90x120}

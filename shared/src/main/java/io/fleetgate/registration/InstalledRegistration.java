@@ -3,6 +3,7 @@ package io.fleetgate.registration;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,6 +48,11 @@ public record InstalledRegistration(JsonNode stored) {
             return Standing.STARTING;
         }
         return annotation(CLOSING).isEmpty() ? Standing.SETTLED : Standing.OWNED;
+    }
+
+    /** Whether the chart wants one of its webhooks to fail closed. */
+    public boolean isToHaveGuard() {
+        return !List.of("", "none").contains(annotation(FAIL_CLOSED));
     }
 
     /** The webhook that is to fail closed. */

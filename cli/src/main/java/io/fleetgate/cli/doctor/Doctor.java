@@ -33,6 +33,7 @@ public final class Doctor {
         return List.of(
                 make("definitions", new DefinitionCheck(installation)::drift),
                 make("rights", new RightsCheck(installation, new AccessReviews(client))::missing),
+                make("rules", new RulesCheck(installation)::flaws),
                 make("leader", operator::leaders),
                 make("endpoints", replicas::endpoints),
                 make("caBundle", replicas::trust),

@@ -1,16 +1,12 @@
 package io.fleetgate.cli.doctor;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.fleetgate.api.haptic.HapticKinds;
-import io.fleetgate.api.openbao.OpenBaoKinds;
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.cluster.live.ServedKind;
 import io.fleetgate.cluster.read.ApiServer;
-import io.fleetgate.cluster.read.ReadFailure;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.registration.InstalledRegistration;
 import io.fleetgate.registration.RegistrationDocument;
 import io.fleetgate.tenancy.provision.AdmissionDependencies;
@@ -18,7 +14,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Fleetgate in one namespace of a cluster.
@@ -30,7 +25,7 @@ record Installation(ApiServer server, String namespace, JsonNode operator) {
         return new Installation(
                 server,
                 namespace,
-                find(server, "apis/apps/v1/namespaces/" + namespace + "/deployments/fleetgate-operator"));
+                server.find("apis/apps/v1/namespaces/" + namespace + "/deployments/fleetgate-operator"));
     }
 
     /** A file of the chart that this program was built with. */
@@ -48,10 +43,13 @@ record Installation(ApiServer server, String namespace, JsonNode operator) {
         return hasArgument("--webhook-certs=self");
     }
 
+    boolean servesDryRuns() throws IOException {
+        return !find("api/v1/namespaces/" + namespace + "/services/fleetgate-dry-run")
+                .isMissingNode();
+    }
+
     List<Kind<?>> kinds() {
-        return Stream.of(SolarKinds.ALL, HapticKinds.ALL, hasTenants() ? OpenBaoKinds.ALL : List.<Kind<?>>of())
-                .flatMap(List::stream)
-                .toList();
+        return hasTenants() ? PlannedKinds.ALL : PlannedKinds.FLEET;
     }
 
     List<String> registrationNames() {
@@ -76,7 +74,7 @@ record Installation(ApiServer server, String namespace, JsonNode operator) {
 
     /** A missing node where the API server says that there is no such object. */
     JsonNode find(String path) throws IOException {
-        return find(server, path);
+        return server.find(path);
     }
 
     /** The command that puts back whatever was installed. */
@@ -89,13 +87,17 @@ record Installation(ApiServer server, String namespace, JsonNode operator) {
                     + ": install it, or give --namespace";
         }
         return release.isEmpty()
-                ? "kubectl apply -f deploy/crds -f deploy/kubernetes/fleetgate" + (hasTenants() ? "-with-tenants" : "")
-                        + ".yaml"
+                ? "kubectl apply -f MANIFESTS  # those that you installed from, or let your GitOps tool sync them"
                 : "helm upgrade " + release + " deploy/chart --namespace " + namespace
                         + " --reuse-values --force-conflicts  # Helm 3: without the last";
     }
 
-    /** A command of kubectl, such as {@code logs}, about the Pods of a component. */
+    /** With a selector kubectl would show ten lines. */
+    String logs(String component) {
+        return ofPods("logs --tail=-1", component);
+    }
+
+    /** A command of kubectl, such as {@code describe pods}, about the Pods of a component. */
     String ofPods(String command, String component) {
         return "kubectl " + command + " --namespace " + namespace + " --selector app.kubernetes.io/component="
                 + component;
@@ -106,16 +108,5 @@ record Installation(ApiServer server, String namespace, JsonNode operator) {
                 .valueStream()
                 .map(JsonNode::asText)
                 .anyMatch(argument::equals);
-    }
-
-    private static JsonNode find(ApiServer server, String path) throws IOException {
-        try {
-            return server.read(path);
-        } catch (IOException e) {
-            if (ReadFailure.isNotFound(e)) {
-                return MissingNode.getInstance();
-            }
-            throw new IOException("/" + path + ": " + e.getMessage(), e);
-        }
     }
 }

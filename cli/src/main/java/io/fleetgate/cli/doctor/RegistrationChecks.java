@@ -21,7 +21,11 @@ record RegistrationChecks(Installation installation) {
                 .map(name -> new Ailment(
                         "the ValidatingWebhookConfiguration " + name + " is missing, so the webhook is not asked",
                         installation.reinstall()));
-        return Stream.concat(missing, found.stream().flatMap(registration -> openness(registration).stream()))
+        return Stream.concat(
+                        missing,
+                        found.stream()
+                                .flatMap(registration ->
+                                        edit(registration, found).or(() -> openness(registration)).stream()))
                 .toList();
     }
 
@@ -39,6 +43,19 @@ record RegistrationChecks(Installation installation) {
                 .toList();
     }
 
+    private Optional<Ailment> edit(InstalledRegistration registration, List<InstalledRegistration> all) {
+        boolean isAsInstalled = all.stream().anyMatch(registration::isCalledLikeCanaryOf)
+                && registration
+                        .webhooks()
+                        .allMatch(webhook -> webhook.path("objectSelector").isEmpty());
+        return isAsInstalled || !registration.isToHaveGuard()
+                ? Optional.empty()
+                : Optional.of(new Ailment(
+                        registration.name()
+                                + " was edited: a webhook is missing, selects objects, or is not called as the canary is",
+                        installation.reinstall()));
+    }
+
     private Optional<Ailment> openness(InstalledRegistration registration) {
         String open = registration.name() + " lets through what the webhook does not answer, ";
         return switch (registration.standing()) {
@@ -46,7 +63,7 @@ record RegistrationChecks(Installation installation) {
             case STARTING ->
                 Optional.of(new Ailment(
                         open + "as the operator has not seen the API server reach the webhook; its log says why",
-                        installation.ofPods("logs", "operator")));
+                        installation.logs("operator")));
             case HELD_OPEN ->
                 Optional.of(new Ailment(
                         open + "as somebody has asked for that",

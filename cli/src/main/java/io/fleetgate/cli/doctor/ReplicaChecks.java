@@ -98,7 +98,7 @@ final class ReplicaChecks {
                 ? Optional.empty()
                 : Optional.of(new Ailment(
                         replica.name() + " is not ready: " + FirstFew.of(replica.missing()),
-                        installation.ofPods("logs", "webhook"))));
+                        installation.logs("webhook"))));
     }
 
     /** That nothing is wrong is said only where every replica has answered. */

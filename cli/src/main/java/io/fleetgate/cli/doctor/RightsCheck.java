@@ -24,6 +24,7 @@ record RightsCheck(Installation installation, AccessReviews reviews) {
         Map<String, List<Access>> needed = new TreeMap<>();
         Stream.of(
                         "core",
+                        installation.servesDryRuns() ? "dryRun" : "",
                         installation.issuesCertificates() ? "certificates" : "",
                         installation.hasTenants() ? "tenants" : "")
                 .flatMap(part -> parts.path(part).valueStream())

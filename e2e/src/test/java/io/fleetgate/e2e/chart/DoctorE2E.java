@@ -61,6 +61,8 @@ class DoctorE2E {
             rights      | kubectl delete rolebinding fleetgate-webhook-rules --namespace fleetgate-system
             scope       | PATCH'[{op: remove, path: /webhooks/0/namespaceSelector}]'
             held-open   | PATCH'[{op: add, path: /metadata/annotations/fleetgate.io~1fail-open, value: "true"}, {op: add, path: /webhooks/0/failurePolicy, value: Ignore}]'
+            edited      | PATCH'[{op: add, path: /webhooks/0/objectSelector, value: {matchLabels: {a: b}}}]'
+            rules       | kubectl patch configmap fleetgate-rules --namespace fleetgate-system --patch='{"data": {"rules.yaml": "rules: {types: warn}"}}'
             deleted     | kubectl delete validatingwebhookconfiguration fleetgate
             """)
     void whatWasChangedByHandIsFoundAndItsCommandMendsIt(String golden, String fault)

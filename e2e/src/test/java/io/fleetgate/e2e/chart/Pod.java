@@ -12,17 +12,22 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * One replica of a stored Deployment, as a kubelet would run it: its command in the image, the token of its ServiceAccount, and Secrets
- * that are kept up to date. Only the addresses that it listens on are others. It is killed when its Service goes.
+ * that are kept up to date. Only the addresses that it listens on are others. It is stopped a moment after its Service has gone.
  */
 final class Pod implements AutoCloseable {
     private static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/";
     private static final Pattern ADDRESS = Pattern.compile("(?<=listen=)[0-9.]+:(\\d+)");
 
+    /** A real one has five seconds, by its preStop hook. */
+    private static final int LAST_LOOKS = 5;
+
+    private final AtomicInteger looksWithoutService = new AtomicInteger();
     private final Image files;
     private final JsonNode spec;
     private final ManagedProcess process;
@@ -59,8 +64,9 @@ final class Pod implements AutoCloseable {
                 controlPlane.logs());
         kubelet = new Repeated(Duration.ofMillis(200), () -> {
             mountSecrets(release.person());
-            if (!release.person().finds("services/fleetgate-" + component)) {
-                process.kill();
+            if (!release.person().finds("services/fleetgate-" + component)
+                    && looksWithoutService.incrementAndGet() > LAST_LOOKS) {
+                process.stop();
             }
         });
     }

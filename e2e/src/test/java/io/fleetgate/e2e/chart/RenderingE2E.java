@@ -80,7 +80,7 @@ class RenderingE2E {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
-            webhook.replicas=1                             | '/webhook/replicas': minimum
+            webhook.replicas=1                             | webhook.replicas: with fewer than 2
             webhok.replicas=3                              | 'webhok' not allowed
             webhook.url=http://a/validate                  | '/webhook/url'
             admission.fleet.timeoutSeconds=30              | '/admission/fleet/timeoutSeconds': maximum

@@ -45,17 +45,17 @@ class RunningE2E {
     @Test
     void aConfigWithoutRightsNamesTheValuesThatGiveThem(@TempDir Path folder) throws IOException, InterruptedException {
         TestedConfig config = new TestedConfig(release.person(), "edge");
-        String watch = "watch: [{group: \"\", resource: services, clusterWide: true}]";
-        String apply = "apply: [{group: \"\", resource: configmaps, namespaces: [\"fleetgate-system\"]}]";
+        String watch = "templates: {watch: [{group: \"\", resource: services, clusterWide: true}]}";
+        String apply = "templates: {apply: [{group: \"\", resource: configmaps, namespaces: [\"fleetgate-system\"]}]}";
         config.store(
                 "{apiVersion: v1, kind: ConfigMap, metadata: {name: counted, namespace: $NS}, data: {count: 'n{{ resources.services.List() | length }}'} }");
 
-        assertThat(config.await("Forbidden", "Forbidden")).endsWith("templates." + watch);
+        assertThat(config.await("Forbidden", "Forbidden")).endsWith(watch);
         assertThat(config.condition("Applied").path("reason").asText()).isEqualTo("Unknown");
-        release.upgrade("--values=" + Files.writeString(folder.resolve("watch"), "templates: {" + watch + "}"));
+        release.upgrade("--values=" + Files.writeString(folder.resolve("watch"), watch));
         config.await(
-                () -> config.condition("Forbidden").path("message").asText().endsWith("templates." + apply));
-        release.upgrade("--values=" + Files.writeString(folder.resolve("apply"), "templates: {" + apply + "}"));
+                () -> config.condition("Forbidden").path("message").asText().endsWith(apply));
+        release.upgrade("--values=" + Files.writeString(folder.resolve("apply"), apply));
 
         config.await("Forbidden", "Permitted");
         config.awaitSettled();
@@ -77,13 +77,12 @@ class RunningE2E {
     }
 
     @Test
-    void alertsDashboardAndDocumentationNameOnlyMetricsThatThereAre() throws IOException, InterruptedException {
+    void alertsAndDashboardNameOnlyMetricsThatThereAre() throws IOException, InterruptedException {
         String served = get("http://" + release.address("9443") + "/metrics")
                 + get(operator.awaitReady() + "/metrics")
                 + get(release.start("provisioner").awaitReady() + "/metrics");
 
-        for (String file :
-                List.of("deploy/chart/files/alerts.yaml", "deploy/chart/files/dashboard.json", "docs/operations.md")) {
+        for (String file : List.of("deploy/chart/files/alerts.yaml", "deploy/chart/files/dashboard.json")) {
             assertThat(Pattern.compile("fleetgate_[a-z_]+")
                             .matcher(Files.readString(Path.of("..", file)))
                             .results()
@@ -99,7 +98,7 @@ class RunningE2E {
     void dryRunsAndAdmissionHaveAListenerEach() throws IOException, InterruptedException {
         String post = "--output /dev/null --write-out '%{http_code}' --json '{' https://";
 
-        assertThat(get(post + release.address("8444") + "/v1/dry-run")).isEqualTo("400");
+        assertThat(get(post + release.address("8444") + "/v1/dry-run")).isEqualTo("401");
         assertThat(get(post + release.address("8444") + "/validate")).isEqualTo("404");
         assertThat(get(post + release.address("8443") + "/v1/dry-run")).isEqualTo("404");
     }

@@ -2,10 +2,12 @@ package io.fleetgate.webhook.metrics;
 
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** {@code GET /metrics} in the text format of Prometheus. */
@@ -22,6 +24,13 @@ public final class Metrics implements Consumer<RoutesConfig> {
     @Override
     public void accept(RoutesConfig routes) {
         routes.get("/metrics", this::scrape);
+    }
+
+    /** Replicas are scraped whether they are ready or not. */
+    public void addReadiness(BooleanSupplier isReady) {
+        Gauge.builder("fleetgate.ready", () -> isReady.getAsBoolean() ? 1 : 0)
+                .description("1 while /readyz says so.")
+                .register(registry);
     }
 
     /** Where others add theirs. */

@@ -1,0 +1,44 @@
+package io.fleetgate.cli.doctor;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.fleetgate.cluster.live.ServedKind;
+import io.fleetgate.object.Kind;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.policy.RulesText;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.provision.AdmissionDependencies;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Whether the modes of rules can be read, and the policies of tenants are there. */
+record RulesCheck(Installation installation) {
+    List<Ailment> flaws() throws IOException {
+        List<String> found = new ArrayList<>();
+        JsonNode text = installation
+                .find("api/v1/namespaces/" + installation.namespace() + "/configmaps/fleetgate-rules")
+                .at("/data/rules.yaml");
+        if (text.isMissingNode()) {
+            found.add("the ConfigMap fleetgate-rules, or its rules.yaml, is missing");
+        } else if (RulesText.read(text.asText().getBytes(StandardCharsets.UTF_8))
+                instanceof RulesText.Invalid(List<String> problems)) {
+            found.add("no new replica gets ready with the ConfigMap fleetgate-rules: " + problems.getFirst());
+        }
+        for (String name :
+                installation.hasTenants() ? new TreeSet<>(AdmissionDependencies.POLICIES) : Set.<String>of()) {
+            for (Kind<?> kind : List.of(TenancyKinds.POLICY, TenancyKinds.POLICY_BINDING)) {
+                if (installation
+                        .find(ServedKind.ofCluster(kind).path(new ObjectKey("", name)))
+                        .isMissingNode()) {
+                    found.add("the " + kind.name() + " " + name + " is missing, so no tenant is provisioned");
+                }
+            }
+        }
+        return found.stream()
+                .map(sentence -> new Ailment(sentence, installation.reinstall()))
+                .toList();
+    }
+}
