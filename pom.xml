@@ -33,6 +33,7 @@
     <assertj.version>3.27.7</assertj.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <bucket4j.version>8.19.0</bucket4j.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fabric8.version>7.9.0</fabric8.version>
     <httpclient5.version>5.6.5</httpclient5.version>
@@ -56,6 +57,7 @@
     <pebble.version>4.1.2</pebble.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.8</re2j.version>
+    <selenium.version>4.53.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
   </properties>
@@ -178,6 +180,11 @@
         <version>${bucket4j.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
@@ -269,6 +276,13 @@
         <groupId>org.pcollections</groupId>
         <artifactId>pcollections</artifactId>
         <version>${pcollections.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.seleniumhq.selenium</groupId>
+        <artifactId>selenium-bom</artifactId>
+        <version>${selenium.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -96,14 +96,18 @@ tenants:
   podSecurityMode: enforce
 
 dryRun:
-  # /v1/ on a listener of its own. It knows no callers, and so is on loopback: kubectl port-forward service/fleetgate-dry-run 8444:443
+  # /v1/ and its page on a listener and Service of their own, fleetgate-dry-run. Callers bring a token, and see what they may list.
   enabled: false
+  # DNS names that the certificate has to cover besides that of the Service.
+  names: []
 
 # Who may connect, as the `from` of a NetworkPolicy; everybody, if empty.
 networkPolicy:
   enabled: true
+  # Name them where tenants run Pods: /validate knows no callers, and its warnings name objects of others.
   apiServers: []
   monitoring: []
+  dryRun: []
 
 monitoring:
   serviceMonitor: false

@@ -808,6 +808,7 @@ spec:
             - io.fleetgate.webhook.Main
           args:
             - "--api-listen=off"
+            - "--auth=kubernetes"
             - "--cert-dir=/etc/fleetgate/certificates"
             - "--cert-mode=mounted"
             - "--listen=0.0.0.0:8443"
@@ -860,6 +861,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 5
@@ -897,6 +899,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 10
@@ -917,6 +920,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 3
@@ -943,6 +947,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 5
@@ -968,6 +973,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 5

@@ -519,6 +519,7 @@ spec:
             - io.fleetgate.webhook.Main
           args:
             - "--api-listen=off"
+            - "--auth=kubernetes"
             - "--cert-dir=/etc/fleetgate/certificates"
             - "--cert-mode=mounted"
             - "--listen=0.0.0.0:8443"
@@ -571,6 +572,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 5
@@ -608,6 +610,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 10
@@ -628,6 +631,7 @@ webhooks:
     admissionReviewVersions: [v1]
     sideEffects: None
     matchPolicy: Equivalent
+    objectSelector: {}
     clientConfig:
       service: {namespace: "fleetgate-system", name: fleetgate-webhook, path: /validate, port: 443}
     timeoutSeconds: 3

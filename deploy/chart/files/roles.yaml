@@ -327,6 +327,27 @@ core:
     names: []
     verbs:
     - get
+dryRun:
+- kind: ClusterRole
+  name: fleetgate-dry-run
+  accounts:
+  - fleetgate-webhook
+  aggregatedTo: []
+  rules:
+  - purpose: "Who calls /v1/,"
+    group: authentication.k8s.io
+    resources:
+    - tokenreviews
+    names: []
+    verbs:
+    - create
+  - purpose: and what he may read. Neither is stored.
+    group: authorization.k8s.io
+    resources:
+    - subjectaccessreviews
+    names: []
+    verbs:
+    - create
 tenants:
 - kind: ClusterRole
   name: fleetgate-tenant-reader

@@ -24,6 +24,11 @@ metadata:
 {{ with .Values.webhook.url }}{{ (urlParse .).hostname }}{{ else }}fleetgate-webhook.{{ .Release.Namespace }}.svc{{ end }}
 {{- end }}
 
+{{- /* All that the certificate covers, with commas. */}}
+{{- define "fleetgate.hosts" -}}
+{{ include "fleetgate.host" . }}{{ if .Values.dryRun.enabled }},fleetgate-dry-run.{{ .Release.Namespace }}.svc{{ range .Values.dryRun.names }},{{ . }}{{ end }}{{ end }}
+{{- end }}
+
 {{- define "fleetgate.certificateSecret" -}}
 {{ get (dict "self" "fleetgate-webhook-tls" "cert-manager" "fleetgate-webhook-issued" "files" .Values.certificates.secretName) .Values.certificates.mode }}
 {{- end }}

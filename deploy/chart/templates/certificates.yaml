@@ -2,13 +2,17 @@
 {{- include "fleetgate.roles" (list . "certificates") }}
 {{- else if eq .Values.certificates.mode "cert-manager" }}
 {{- $algorithm := ternary "RSA" "ECDSA" (eq .Values.certificates.key "rsa") }}
-{{- $host := include "fleetgate.host" . }}
+{{- $names := dict }}
+{{- range include "fleetgate.hosts" . | splitList "," }}
+  {{- $field := ternary "ipAddresses" "dnsNames" (regexMatch "^[0-9.]+$|:" .) }}
+  {{- $_ := set $names $field (append (get $names $field | default list) .) }}
+{{- end }}
 apiVersion: cert-manager.io/v1
 kind: Certificate
 {{ include "fleetgate.metadata" (list . "webhook") }}
 spec:
   secretName: {{ include "fleetgate.certificateSecret" . }}
-  {{ ternary "ipAddresses" "dnsNames" (regexMatch "^[0-9.]+$|:" $host) }}: [{{ quote $host }}]
+  {{- toYaml $names | nindent 2 }}
   usages: [digital signature, key encipherment, server auth]
   privateKey: {algorithm: {{ $algorithm }}, rotationPolicy: Always}
   issuerRef: {{ .Values.certificates.issuerRef | default (dict "kind" "Issuer" "name" "fleetgate-ca") | toJson }}

@@ -6,4 +6,5 @@ spec:
   selector: {{ include "fleetgate.labels" "webhook" }}
   ports:
     - {name: https, port: 443, targetPort: 8444}
+{{- include "fleetgate.roles" (list . "dryRun") }}
 {{- end }}

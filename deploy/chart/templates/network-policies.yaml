@@ -30,4 +30,10 @@ spec:
         # It learns by a handshake which certificate is served.
         - podSelector: {matchLabels: {{ include "fleetgate.labels" "operator" }}}
       {{- end }}
+    {{- if .Values.dryRun.enabled }}
+    - ports: [{port: 8444, protocol: TCP}]
+      {{- with .Values.networkPolicy.dryRun }}
+      from: {{ toJson . }}
+      {{- end }}
+    {{- end }}
 {{- end }}

@@ -12,7 +12,8 @@ spec:
 {{- include "fleetgate.deployment" (list . "webhook" (dict
   "listen" "0.0.0.0:8443"
   "management-listen" "0.0.0.0:9443"
-  "api-listen" (ternary "127.0.0.1:8444" "off" .Values.dryRun.enabled)
+  "api-listen" (ternary "0.0.0.0:8444" "off" .Values.dryRun.enabled)
+  "auth" "kubernetes"
   "cert-mode" "mounted"
   "cert-dir" "/etc/fleetgate/certificates"
   "server-names" (include "fleetgate.host" .)

@@ -17,7 +17,7 @@ public record MissingRight(Use use, String group, String resource, String namesp
 
     /** The entry of the chart's values that gives it, and where that goes. */
     public String valuesLine() {
-        return "templates.%s: [{group: \"%s\", resource: %s, %s}]"
+        return "templates: {%s: [{group: \"%s\", resource: %s, %s}]}"
                 .formatted(
                         use.name().toLowerCase(Locale.ROOT),
                         group,

@@ -1,7 +1,6 @@
 package io.fleetgate.document;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * What a stream holds: its documents and everything that is wrong with it, both in the order of the stream. With a problem
@@ -17,15 +16,5 @@ public record DocumentStream(List<Document> documents, List<DocumentProblem> pro
     /** Whether every document of the stream was read. */
     public boolean isComplete() {
         return problems.isEmpty();
-    }
-
-    /** One sentence for the sender of an incomplete stream: the first problem, and that nothing was judged. */
-    public Optional<String> refusal() {
-        return problems.stream().findFirst().map(first -> first.sentence() + " (" + others() + "nothing was judged)");
-    }
-
-    private String others() {
-        int count = problems.size() - 1;
-        return count == 0 ? "" : "and " + count + (count == 1 ? " more problem; " : " more problems; ");
     }
 }

@@ -17,8 +17,9 @@ import java.util.Optional;
  *
  * @param standings every binding: those that compete in the order of precedence, whoever won, then those that cannot compete,
  *     by key
+ * @param note that something is left out; else empty
  */
-public record TargetExplanation(TargetResolution resolution, List<Standing> standings) {
+public record TargetExplanation(TargetResolution resolution, List<Standing> standings, String note) {
 
     /**
      * Explains a target.
@@ -40,7 +41,7 @@ public record TargetExplanation(TargetResolution resolution, List<Standing> stan
                     rejection.isPresent() && losers++ < prospects ? rejection.map(worked::of) : Optional.empty();
             standings.add(standing(resolution, binding, rejection, prospect));
         }
-        return new TargetExplanation(resolution, List.copyOf(standings));
+        return new TargetExplanation(resolution, List.copyOf(standings), "");
     }
 
     private static List<ObjectKey> inOrder(TargetResolution resolution) {

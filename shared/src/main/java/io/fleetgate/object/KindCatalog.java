@@ -49,7 +49,8 @@ public final class KindCatalog {
         }
     }
 
-    private Kind<?> kindOf(ObjectNode document) {
+    /** The kind that a document says it is of; an unknown one in a version that is not served. */
+    public Kind<?> kindOf(ObjectNode document) {
         String apiVersion = document.path("apiVersion").asText();
         int slash = apiVersion.indexOf('/');
         String version = apiVersion.substring(slash + 1);

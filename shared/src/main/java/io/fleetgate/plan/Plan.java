@@ -7,6 +7,7 @@ import io.fleetgate.redaction.Redaction;
 import io.fleetgate.tenancy.preview.TenantPlan;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The whole answer. A denied plan still shows what the set would do if it were stored.
@@ -50,17 +51,29 @@ public record Plan(
 
     /** One line: {@code 3 targets gain, 1 switches, 0 lose}; with configs that render something else, those too. */
     public String summary() {
-        long gain = count(TargetChange.GAIN);
-        long change = count(TargetChange.SWITCH);
-        long lose = count(TargetChange.LOSE);
-        return gain
-                + (gain == 1 ? " target gains, " : " targets gain, ")
-                + change
-                + (change == 1 ? " switches, " : " switch, ")
-                + lose
-                + (lose == 1 ? " loses" : " lose")
-                + renderedSummary()
-                + tenantSummary();
+        return new Summary(this).line();
+    }
+
+    /** The verdict, and the summary after it. */
+    public String headline() {
+        return outcome().wireName() + ": " + summary();
+    }
+
+    public long warnings() {
+        return problems.stream().filter(found -> !found.problem().isError()).count();
+    }
+
+    /** The same with more problems, each in its place. */
+    public Plan with(List<PlanProblem> more) {
+        return new Plan(
+                Stream.concat(problems.stream(), more.stream())
+                        .sorted(PlanJudge.ERRORS_FIRST)
+                        .toList(),
+                targets,
+                objects,
+                rendered,
+                applied,
+                tenants);
     }
 
     /** The same without what Secrets hold. */
@@ -77,22 +90,5 @@ public record Plan(
     /** Puts all that the plan ever shows through a redaction, for whoever wants to know what that is. */
     void say(Redaction redaction) {
         redactedBy(redaction).objects().forEach(ObjectPlan::say);
-    }
-
-    private String renderedSummary() {
-        long changed = rendered.stream().filter(plan -> !plan.isUnchanged()).count();
-        return changed == 0
-                ? ""
-                : ", " + changed + (changed == 1 ? " config renders" : " configs render") + " otherwise";
-    }
-
-    private String tenantSummary() {
-        long changed =
-                tenants.stream().filter(plan -> !plan.objects().isEmpty()).count();
-        return changed == 0 ? "" : ", " + changed + (changed == 1 ? " boundary changes" : " boundaries change");
-    }
-
-    private long count(TargetChange change) {
-        return targets.stream().filter(target -> target.change() == change).count();
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * and what only all of them together come to.
  */
 final class PlanJudge {
-    private static final Comparator<PlanProblem> ERRORS_FIRST = Comparator.comparing(
+    static final Comparator<PlanProblem> ERRORS_FIRST = Comparator.comparing(
                     (PlanProblem found) -> found.problem().severity())
             .thenComparingInt(PlanProblem::document)
             .thenComparingInt(PlanProblem::line)
@@ -95,8 +95,8 @@ final class PlanJudge {
         if (verdict instanceof Verdict.Denied(List<Problem> errors, List<Problem> warnings)) {
             found.addAll(errors);
         }
-        ObjectId id = ObjectId.of(change.after());
-        return found.stream().map(problem -> located(id, problem, proposal)).toList();
+
+        return found.stream().map(problem -> PlanProblem.at(proposal, problem)).toList();
     }
 
     /** The fleet with one change alone, as admission sees it when the documents come one by one. */
@@ -120,14 +120,5 @@ final class PlanJudge {
     private Effect effect(Change change) {
         SettledFleet alone = alone(change);
         return Effect.of(before, alone, change, Effect.reach(before, alone, change));
-    }
-
-    private static PlanProblem located(ObjectId id, Problem problem, Proposal proposal) {
-        return switch (proposal) {
-            case Proposal.Apply apply ->
-                new PlanProblem(
-                        id, problem, apply.source().index(), apply.source().lineOf(problem.path()));
-            case Proposal.Delete delete -> new PlanProblem(id, problem, delete.document(), delete.line());
-        };
     }
 }

@@ -74,6 +74,17 @@ public final class Planner {
             TargetScope scope,
             Allowance allowance,
             Room room) {
+        return unredacted(base, watched, proposals, scope, allowance, room).redacted();
+    }
+
+    /** The same before Secrets are taken out. */
+    public UnredactedPlan unredacted(
+            Snapshot base,
+            WatchedConfigs watched,
+            List<Proposal> proposals,
+            TargetScope scope,
+            Allowance allowance,
+            Room room) {
         WatchedProposals others = WatchedProposals.of(watched, proposals);
         Proposed proposed = Proposed.compare(base, others.rest());
         SettledFleet before = new SettledFleet(base, policy, allowance);
@@ -90,10 +101,11 @@ public final class Planner {
         List<TargetPlan> changed = new ArrayList<>();
         List<PlanProblem> blockers = new ArrayList<>();
         for (ObjectKey target : reach.targets()) {
-            AffectedTarget affected = new AffectedTarget(before.target(target), after.target(target));
-            size.add(affected.after());
+            SettledTarget settled = after.target(target);
+            TargetPlan affected = TargetPlan.between(before.target(target).resolution(), settled.resolution());
+            size.add(settled);
             if (affected.isChanged()) {
-                changed.add(affected.plan());
+                changed.add(affected);
             }
             blockers.addAll(Blockers.introduced(settledBefore, settledAfter, target));
             size.addObjects(resettlement.add(target));
@@ -115,7 +127,7 @@ public final class Planner {
                 rendered.plans(),
                 applied,
                 tenants);
-        return plan.redactedBy(rendered.secrets().redaction(plan::say));
+        return new UnredactedPlan(plan, rendered.secrets());
     }
 
     private static List<ObjectPlan> objects(List<ObjectPlan> fleet, List<ObjectPlan> others) {

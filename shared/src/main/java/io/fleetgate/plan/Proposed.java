@@ -58,12 +58,12 @@ final class Proposed {
     private void apply(Proposal.Apply apply) {
         Optional<? extends FleetObject<?>> stored = base.find(apply.kind(), apply.key());
         if (stored.isEmpty()) {
-            ObjectNames.problems(apply.key()).forEach(problem -> problems.add(located(apply, problem)));
+            ObjectNames.problems(apply.key()).forEach(problem -> problems.add(PlanProblem.at(apply, problem)));
             changes.put(new Change.Create(Merge.created(apply.object())), apply);
             return;
         }
         FleetObject<?> after = Merge.updated(stored.get(), apply.object());
-        AddedFinalizers.problem(stored.get(), after).ifPresent(problem -> problems.add(located(apply, problem)));
+        AddedFinalizers.problem(stored.get(), after).ifPresent(problem -> problems.add(PlanProblem.at(apply, problem)));
         if (!Merge.asStored(stored.get()).equals(after.document())) {
             changes.put(new Change.Update(stored.get(), after), apply);
         }
@@ -85,16 +85,8 @@ final class Proposed {
     /** A Namespace is judged by nothing here, and is nothing to warn about: where it is to be, it is. */
     private void keepUnknown(Proposal.Apply apply) {
         if (!apply.kind().equals(NAMESPACE)) {
-            problems.add(located(apply, unknown(apply.kind())));
+            problems.add(PlanProblem.at(apply, unknown(apply.kind())));
         }
-    }
-
-    private static PlanProblem located(Proposal.Apply apply, Problem problem) {
-        return new PlanProblem(
-                ObjectId.of(apply.object()),
-                problem,
-                apply.source().index(),
-                apply.source().lineOf(problem.path()));
     }
 
     private void keepUnknown(Proposal.Delete delete) {

@@ -1,7 +1,11 @@
 package io.fleetgate.plan;
 
-import io.fleetgate.consequence.Transition;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.resolver.Candidate;
+import io.fleetgate.rollout.TargetResolution;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What happens to a target, named by the gravest thing that does: losing before switching before gaining. */
 public enum TargetChange {
@@ -14,14 +18,20 @@ public enum TargetChange {
     /** The same releases are deployed. */
     UNCHANGED;
 
-    static TargetChange of(Transition transition) {
-        if (!transition.lost().isEmpty()) {
+    static TargetChange of(TargetResolution before, TargetResolution after) {
+        Map<String, ObjectKey> was = deployed(before);
+        Map<String, ObjectKey> is = deployed(after);
+        if (!is.keySet().containsAll(was.keySet())) {
             return LOSE;
         }
-        if (!transition.switched().isEmpty()) {
+        if (!is.entrySet().containsAll(was.entrySet())) {
             return SWITCH;
         }
-        return transition.gained().isEmpty() ? UNCHANGED : GAIN;
+        return is.size() == was.size() ? UNCHANGED : GAIN;
+    }
+
+    private static Map<String, ObjectKey> deployed(TargetResolution resolution) {
+        return resolution.accepted().stream().collect(Collectors.toMap(Candidate::uniqueName, Candidate::release));
     }
 
     /** The spelling used in plans: lower case. */

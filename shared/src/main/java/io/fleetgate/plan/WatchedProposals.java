@@ -131,7 +131,7 @@ final class WatchedProposals {
     }
 
     private void apply(GroupVersionResource resource, Proposal.Apply apply) {
-        SecretData.problems(apply.object()).forEach(problem -> problems.add(located(apply, problem)));
+        SecretData.problems(apply.object()).forEach(problem -> problems.add(PlanProblem.at(apply, problem)));
         FleetObject<?> object = SecretData.asStored(apply.object());
         Optional<WatchedConfigs.Seen> seen = find(resource, apply.key());
         FleetObject<?> after = seen.<FleetObject<?>>map(
@@ -141,7 +141,7 @@ final class WatchedProposals {
         changes.put(change, apply);
         if (seen.isEmpty()) {
             if (!isSelected(resource, after.document())) {
-                problems.add(located(apply, notSelected(resource)));
+                problems.add(PlanProblem.at(apply, notSelected(resource)));
             }
             objects.add(write(after, ObjectPlan.Action.CREATE, Settled.ABSENT, Settled.asStored(after)));
             return;
@@ -160,7 +160,7 @@ final class WatchedProposals {
         changes.put(new ResourceChange.Remove(resource, delete.key()), delete);
         Optional<WatchedConfigs.Seen> seen = find(resource, delete.key());
         if (seen.isEmpty()) {
-            problems.add(located(delete, notSelected(resource)));
+            problems.add(PlanProblem.at(delete, notSelected(resource)));
         } else {
             FleetObject<?> object = read(delete.kind(), seen.get().object());
             objects.add(write(object, ObjectPlan.Action.DELETE, Settled.asStored(object), Settled.ABSENT));
@@ -202,34 +202,9 @@ final class WatchedProposals {
 
     private static PlanProblem located(ConfigProblem found, Optional<Proposal> cause) {
         ObjectId config = new ObjectId(HapticKinds.TEMPLATE_CONFIG, found.config());
-        return cause.map(proposal -> new PlanProblem(
-                        config,
-                        found.problem(),
-                        document(proposal),
-                        line(proposal, found.problem().path())))
+        return cause.map(proposal -> PlanProblem.at(proposal, found.problem()))
+                .map(at -> new PlanProblem(config, at.problem(), at.document(), at.line()))
                 .orElseGet(() -> new PlanProblem(config, found.problem(), 0, 0));
-    }
-
-    private static PlanProblem located(Proposal proposal, Problem problem) {
-        return new PlanProblem(
-                new ObjectId(proposal.kind(), proposal.key()),
-                problem,
-                document(proposal),
-                line(proposal, problem.path()));
-    }
-
-    private static int document(Proposal proposal) {
-        return switch (proposal) {
-            case Proposal.Apply apply -> apply.source().index();
-            case Proposal.Delete delete -> delete.document();
-        };
-    }
-
-    private static int line(Proposal proposal, String path) {
-        return switch (proposal) {
-            case Proposal.Apply apply -> apply.source().lineOf(path);
-            case Proposal.Delete delete -> delete.line();
-        };
     }
 
     private static Problem notSelected(GroupVersionResource resource) {

@@ -80,6 +80,10 @@ public enum Reason {
     NOT_PROVISIONED("NotProvisioned"),
     /** One line of what appears in the boundary of a tenant, or vanishes. */
     BOUNDARY_CHANGES("BoundaryChanges"),
+    /** A server-side apply that changes a field of another manager. */
+    CONFLICT("Conflict"),
+    /** Something of a plan is left out, as the caller may not read what it depends on. */
+    HIDDEN("Hidden"),
     /** Advice that could not be worked out; the verdict stands without it. */
     NOT_COMPUTED("NotComputed");
 

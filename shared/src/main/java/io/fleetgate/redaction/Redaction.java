@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.problem.Problem;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -38,6 +39,11 @@ public final class Redaction {
     /** One that changes nothing but Secrets that are shown. */
     static Redaction ofSecrets(Map<SecretValue, Integer> numbers) {
         return new Redaction(numbers, AS_IT_IS);
+    }
+
+    /** The same, which leaves some whole texts as they are. */
+    Redaction sparing(Set<String> spared) {
+        return new Redaction(numbers, text -> spared.contains(text) ? text : text(text));
     }
 
     static String marker(int number) {

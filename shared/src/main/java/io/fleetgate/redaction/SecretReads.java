@@ -8,6 +8,7 @@ import io.fleetgate.resource.watch.Watch;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.UndecidableException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The Secrets that templates read, and those that are shown, while one answer is worked out. For one thread. */
@@ -75,6 +77,34 @@ public final class SecretReads {
         views.forEach((name, view) ->
                 recorded.put(name, isOfSecrets(view.watch()) ? new RecordedView(view, this::add) : view));
         return recorded;
+    }
+
+    /**
+     * Objects that can be passed on: each value of the Secrets among them is a marker, there and wherever else it occurs, but for what
+     * names an object. Secrets stay valid ones, without annotations, in which tools keep copies.
+     */
+    public static List<ObjectNode> withoutSecrets(Collection<ObjectNode> objects) {
+        SecretReads reads = new SecretReads();
+        objects.stream().filter(Redaction::isSecret).forEach(reads::add);
+        Set<String> names = objects.stream()
+                .flatMap(object -> Stream.of("/apiVersion", "/kind", "/metadata/namespace", "/metadata/name")
+                        .map(field -> object.at(field).asText()))
+                .collect(Collectors.toSet());
+        Redaction redaction =
+                reads.redaction(said -> objects.forEach(said::object)).sparing(names);
+        return objects.stream()
+                .map(redaction::object)
+                .map(said -> Redaction.isSecret(said) ? storable(said) : said)
+                .toList();
+    }
+
+    private static ObjectNode storable(ObjectNode secret) {
+        secret.withObject("metadata").remove("annotations");
+        secret.path("data")
+                .properties()
+                .forEach(entry -> entry.setValue(
+                        secret.textNode(SecretValue.plain(entry.getValue()).base64())));
+        return secret;
     }
 
     /** Has the values of a Secret numbered that is shown, though nobody read it. */

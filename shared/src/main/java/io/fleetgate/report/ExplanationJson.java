@@ -25,6 +25,9 @@ public final class ExplanationJson {
         node.set("rejected", ResolutionJson.rejected(resolution));
         ArrayNode absent = node.putArray("absent");
         resolution.absent().forEach(absent::add);
+        if (!explanation.note().isEmpty()) {
+            node.put("note", explanation.note());
+        }
         return Json.pretty(node);
     }
 

@@ -26,6 +26,9 @@ public final class ExplanationText {
         int bindings = explanation.standings().size();
         lines.add("target " + resolution.target() + ": " + resolution.accepted().size() + " of " + bindings
                 + (bindings == 1 ? " binding is accepted" : " bindings are accepted"));
+        if (!explanation.note().isEmpty()) {
+            lines.add("note: " + explanation.note());
+        }
         int place = 1;
         for (Standing standing : explanation.standings()) {
             explain(resolution, standing, place++);

@@ -8,9 +8,18 @@ import java.nio.charset.StandardCharsets;
 /** Lines of text for people. Whatever an object holds, one that is added stays one line, and commands no terminal. */
 final class Lines {
     private final StringBuilder text = new StringBuilder();
+    private final Palette palette;
+
+    Lines() {
+        this(Palette.PLAIN);
+    }
+
+    Lines(Palette palette) {
+        this.palette = palette;
+    }
 
     void add(String line) {
-        text.append(PrintableText.onOneLine(line)).append('\n');
+        text.append(palette.paint(PrintableText.onOneLine(line))).append('\n');
     }
 
     byte[] toUtf8() {

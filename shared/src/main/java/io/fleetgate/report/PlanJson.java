@@ -17,6 +17,7 @@ import io.fleetgate.text.Sha256Stream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
@@ -66,18 +67,34 @@ public final class PlanJson {
      * @return the beginning, which is known last: the digest is part of it
      */
     public static byte[] write(Plan plan, Allowance allowance, OutputStream rest) throws IOException {
+        try (JsonGenerator printed = Json.pretty(new WithoutOpening(rest))) {
+            String digest = print(plan, allowance, printed);
+            printed.writeRaw('\n');
+            return beginning(digest);
+        }
+    }
+
+    /** The same value, with the same digest. */
+    static byte[] writeAsYaml(Plan plan, Allowance allowance, OutputStream rest) throws IOException {
+        try (JsonGenerator printed = Yaml.exact(rest)) {
+            return "apiVersion: \"%s\"\ndigest: \"%s\"\n"
+                    .formatted(API_VERSION, print(plan, allowance, printed))
+                    .getBytes(StandardCharsets.UTF_8);
+        }
+    }
+
+    /** Prints all but {@code apiVersion} and the digest, which it returns. */
+    private static String print(Plan plan, Allowance allowance, JsonGenerator printed) throws IOException {
         Sha256Stream digest = new Sha256Stream();
-        try (JsonGenerator digested = Json.compact(digest);
-                JsonGenerator printed = Json.pretty(new WithoutOpening(rest))) {
+        try (JsonGenerator digested = Json.compact(digest)) {
             digested.writeStartObject();
             digested.writeStringField("apiVersion", API_VERSION);
             printed.writeStartObject();
             new PlanJson(digested, printed, allowance).write(plan);
             digested.writeEndObject();
             printed.writeEndObject();
-            printed.writeRaw('\n');
         }
-        return beginning("sha256:" + digest.hex());
+        return "sha256:" + digest.hex();
     }
 
     /** The first fields as those of a whole object, whose end makes place for a comma. */
@@ -146,6 +163,9 @@ public final class PlanJson {
         node.set("object", ObjectIdJson.of(found.object()));
         if (!found.problem().approve().isEmpty()) {
             node.put("approve", found.problem().approve());
+        }
+        if (!found.file().isEmpty()) {
+            node.put("file", found.file());
         }
         if (found.document() > 0) {
             node.put("document", found.document()).put("line", found.line());

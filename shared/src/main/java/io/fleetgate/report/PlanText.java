@@ -4,30 +4,31 @@ import io.fleetgate.plan.ObjectPlan;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.PlanProblem;
 import io.fleetgate.plan.TargetPlan;
-import io.fleetgate.plan.rendered.RenderedPlan;
 import io.fleetgate.problem.Problem;
 import io.fleetgate.resolver.Candidate;
 import io.fleetgate.rollout.Rejection;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.UndecidableException;
-import io.fleetgate.tenancy.preview.TenantPlan;
 import io.fleetgate.text.PrintableText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A plan for people, the answer in the first line: what is wrong, what becomes of the targets, which bindings do not take
  * effect any more or for another reason, what is written, and last the diffs.
  */
 public final class PlanText {
-    private final Lines lines = new Lines();
+    private final Lines lines;
 
     private final Allowance allowance;
     private final OutputStream out;
 
-    private PlanText(Allowance allowance, OutputStream out) {
+    PlanText(Palette palette, Allowance allowance, OutputStream out) {
+        this.lines = new Lines(palette);
         this.allowance = allowance;
         this.out = out;
     }
@@ -49,17 +50,17 @@ public final class PlanText {
 
     /** The same of a plan of any size. */
     public static void write(Plan plan, Allowance allowance, OutputStream out) throws IOException {
-        new PlanText(allowance, out).write(plan);
+        new PlanText(Palette.PLAIN, allowance, out).write(plan);
     }
 
-    private void write(Plan plan) throws IOException {
-        lines.add(plan.outcome().wireName() + ": " + plan.summary());
+    void write(Plan plan) throws IOException {
+        lines.add(plan.headline());
         if (!plan.problems().isEmpty()) {
             lines.add("");
             plan.problems().forEach(this::problem);
         }
         table(TargetTable.of(plan.targets(), allowance));
-        table(rejections(plan.targets()));
+        table(rejections(plan.targets(), allowance));
         table(objects(plan.objects()));
         table(TenantReport.table(plan.tenants()));
         table(RenderedText.table(plan.rendered()));
@@ -67,24 +68,45 @@ public final class PlanText {
         table(SetText.table(plan.applied()));
         SetText.approvals(plan.applied()).forEach(lines::add);
         lines.moveTo(out);
-        for (ObjectPlan object : plan.objects()) {
-            diff(ObjectDiff.lines(object, allowance));
-        }
-        for (TenantPlan tenant : plan.tenants()) {
-            for (TenantPlan.Difference object : tenant.objects()) {
-                diff(TenantReport.diff(object, allowance));
-            }
-        }
-        for (RenderedPlan rendered : plan.rendered()) {
-            for (List<String> diff : RenderedDiff.all(rendered, allowance)) {
-                diff(diff);
-            }
+        for (Iterator<List<String>> diffs = diffs(plan, allowance); diffs.hasNext(); ) {
+            lines.add("");
+            diff(diffs.next());
         }
     }
 
+    /** Nothing but diffs, after comments, which patch passes over. */
+    void writeAsDiff(Plan plan) throws IOException {
+        lines.add("# " + plan.headline());
+        plan.problems()
+                .forEach(found ->
+                        lines.add("# " + heading(found) + ": " + found.problem().sentence()));
+        lines.moveTo(out);
+        for (Iterator<List<String>> diffs = diffs(plan, allowance); diffs.hasNext(); ) {
+            diff(diffs.next());
+        }
+    }
+
+    /** Each is made when it is asked for. */
+    static Iterator<List<String>> diffs(Plan plan, Allowance allowance) {
+        Stream<List<String>> ofTenants = plan.tenants().stream()
+                .flatMap(tenant -> tenant.objects().stream())
+                .map(object -> TenantReport.diff(object, allowance));
+        Stream<List<String>> ofConfigs =
+                plan.rendered().stream().flatMap(rendered -> RenderedDiff.all(rendered, allowance).stream());
+        return Stream.concat(
+                        plan.objects().stream().map(object -> ObjectDiff.lines(object, allowance)),
+                        Stream.concat(ofTenants, ofConfigs))
+                .filter(diff -> !diff.isEmpty())
+                .iterator();
+    }
+
+    static String heading(PlanProblem found) {
+        return found.problem().severity().wireName() + "  " + found.object()
+                + (found.place().isEmpty() ? "" : " (" + found.place() + ")");
+    }
+
     private void problem(PlanProblem found) {
-        String where = found.document() == 0 ? "" : " (document " + found.document() + ", line " + found.line() + ")";
-        lines.add(found.problem().severity().wireName() + "  " + found.object() + where);
+        lines.add(heading(found));
         said(found.problem()).forEach(line -> lines.add("    " + line));
         if (!found.problem().approve().isEmpty()) {
             lines.add("    approve: " + found.problem().approve());
@@ -103,7 +125,7 @@ public final class PlanText {
         lines.moveTo(out);
     }
 
-    private Table rejections(List<TargetPlan> targets) {
+    static Table rejections(List<TargetPlan> targets, Allowance allowance) {
         Table table = new Table("TARGET", "REJECTED", "UNIQUE NAME", "BINDING", "RELEASE", "WHY");
         for (TargetPlan target : targets) {
             allowance.check();
@@ -131,7 +153,7 @@ public final class PlanText {
                 .isPresent();
     }
 
-    private static Table objects(List<ObjectPlan> objects) {
+    static Table objects(List<ObjectPlan> objects) {
         Table table = new Table("ACTION", "BY", "OBJECT");
         objects.forEach(object -> table.add(
                 object.action().wireName(),
@@ -141,10 +163,7 @@ public final class PlanText {
     }
 
     private void diff(List<String> diff) throws IOException {
-        if (!diff.isEmpty()) {
-            lines.add("");
-            diff.forEach(lines::add);
-        }
+        diff.forEach(lines::add);
         lines.moveTo(out);
     }
 }

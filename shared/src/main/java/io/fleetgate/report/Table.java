@@ -26,6 +26,11 @@ final class Table {
         return rows.size() == 1;
     }
 
+    /** The heading first. */
+    List<List<String>> rows() {
+        return rows;
+    }
+
     void writeTo(Lines lines) {
         int[] widths = new int[rows.getFirst().size() - 1];
         for (List<String> row : rows) {

@@ -26,6 +26,7 @@ final class TenantReport {
         plan.objects()
                 .forEach(object -> objects.addObject()
                         .put("action", object.action())
+                        .putPOJO("facts", object.facts())
                         .put("diff", UnifiedDiff.text(diff(object, allowance)))
                         .set("object", object.after().or(object::before).orElseThrow()));
         ArrayNode losses = node.putArray("losses");

@@ -16,11 +16,16 @@ public interface KindScopes {
 
     /** Puts an object that is written without a namespace where {@code kubectl} would, if its kind is known to need one. */
     default void giveNamespace(ObjectNode object) {
+        giveNamespace(object, "default");
+    }
+
+    /** The same with {@code --namespace}. */
+    default void giveNamespace(ObjectNode object, String namespace) {
         String apiVersion = object.path("apiVersion").asText();
         if (object.path("metadata") instanceof ObjectNode metadata
                 && metadata.path("namespace").asText("").isEmpty()
                 && of(apiVersion, object.path("kind").asText()) == KindScope.NAMESPACED) {
-            metadata.put("namespace", "default");
+            metadata.put("namespace", namespace);
         }
     }
 }

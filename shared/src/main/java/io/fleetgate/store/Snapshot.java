@@ -154,6 +154,11 @@ public final class Snapshot {
         return with(groupKind, store(groupKind).with(completeness));
     }
 
+    /** This snapshot with one kind as another has it; nothing is copied. */
+    public Snapshot withKindOf(Snapshot other, Kind<?> kind) {
+        return with(kind.groupKind(), other.store(kind.groupKind()));
+    }
+
     /**
      * The overlay: this snapshot as it is right after the API server accepted the changes. An object that is being deleted stays
      * for as long as it has a finalizer; whether and when it goes is what the decisions about its finalizers say.

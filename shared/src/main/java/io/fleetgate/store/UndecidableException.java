@@ -1,6 +1,7 @@
 package io.fleetgate.store;
 
 import io.fleetgate.object.ObjectId;
+import java.util.List;
 
 /**
  * A decision needs objects that are not completely known, or has run out of time. This is never a verdict about the object
@@ -17,7 +18,18 @@ public final class UndecidableException extends RuntimeException {
 
     private static final String DEADLINE_EXCEEDED = "DeadlineExceeded";
 
+    private static final String RULES_NOT_KNOWN = "RulesNotKnown";
+    private static final String CHECK_UNAVAILABLE = "CheckUnavailable";
     private static final String LATER = "try again later";
+
+    /** Every {@link #reason}. */
+    public static final List<String> REASONS = List.of(
+            STORE_NOT_SYNCED,
+            STORE_READ_FAILED,
+            OBJECT_UNREADABLE,
+            DEADLINE_EXCEEDED,
+            RULES_NOT_KNOWN,
+            CHECK_UNAVAILABLE);
 
     private final String reason;
     private final String fix;
@@ -52,12 +64,12 @@ public final class UndecidableException extends RuntimeException {
 
     /** Nobody knows which rules hold. */
     public static UndecidableException rulesNotKnown(String why) {
-        return new UndecidableException("RulesNotKnown", why, LATER);
+        return new UndecidableException(RULES_NOT_KNOWN, why, LATER);
     }
 
     /** What has to be asked for a decision does not answer. */
     public static UndecidableException notAnswered(String why) {
-        return new UndecidableException("CheckUnavailable", why, LATER);
+        return new UndecidableException(CHECK_UNAVAILABLE, why, LATER);
     }
 
     /** The decision was given up because its time was over. */
@@ -84,6 +96,13 @@ public final class UndecidableException extends RuntimeException {
     /** Whether there was not enough time; more of it would have led to an answer. */
     public boolean isForTime() {
         return reason.equals(DEADLINE_EXCEEDED);
+    }
+
+    /** The same for somebody who must not learn which objects are the cause. */
+    public UndecidableException withoutObjects() {
+        return isForTime()
+                ? this
+                : new UndecidableException(reason, "something that it depends on is not known", "ask an administrator");
     }
 
     /** What to do for an answer. */

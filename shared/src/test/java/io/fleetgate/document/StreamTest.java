@@ -39,9 +39,7 @@ class StreamTest {
         assertThat(stream.problems()).extracting(DocumentProblem::document).containsExactly(57);
         assertThat(stream.problems().getFirst().line()).isBetween(225, 226);
         assertThat(stream.problems().getFirst().problem().reason()).isEqualTo(Reason.SYNTAX);
-        assertThat(stream.refusal().orElseThrow())
-                .startsWith("document 57, line 22")
-                .endsWith("(nothing was judged)");
+
         assertThat(stream.documents()).hasSize(59);
     }
 
@@ -51,7 +49,6 @@ class StreamTest {
 
         assertThat(stream.problems()).extracting(DocumentProblem::document).containsExactly(1, 3, 4);
         assertThat(stream.documents()).extracting(Document::index).containsExactly(2);
-        assertThat(stream.refusal().orElseThrow()).endsWith("(and 2 more problems; nothing was judged)");
     }
 
     @Test

@@ -91,6 +91,11 @@ class MessagesTest {
     }
 
     @Test
+    void whatOnlyADryRunSaysIsAsAgreed() throws IOException {
+        assertPrinted("dry-run", DryRunExamples.all());
+    }
+
+    @Test
     void whatIsSaidOfTenantsIsAsAgreed() throws IOException {
         assertPrinted("tenants", TenantExamples.all());
     }
@@ -184,7 +189,8 @@ class MessagesTest {
                         ConsequenceExamples.all(),
                         ProblemExamples.reading(),
                         RenderingExamples.all(),
-                        TenantExamples.all())
+                        TenantExamples.all(),
+                        DryRunExamples.all())
                 .flatMap(List::stream)
                 .flatMap(example -> example.problems().stream());
     }

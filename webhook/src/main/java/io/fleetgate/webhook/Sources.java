@@ -2,8 +2,6 @@ package io.fleetgate.webhook;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
-import io.fleetgate.api.openbao.OpenBaoKinds;
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.cluster.informer.Interest;
@@ -16,20 +14,20 @@ import io.fleetgate.cluster.schema.FollowedApis;
 import io.fleetgate.cluster.tenancy.TenancyInterests;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.object.Kind;
+import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.scope.ScopePolicy;
-import io.fleetgate.settlement.FleetIndexes;
 import io.fleetgate.store.Completeness;
-import io.fleetgate.store.Projection;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
-import io.fleetgate.tenancy.claim.Claims;
+import io.fleetgate.webhook.config.ApiListener;
 import io.fleetgate.webhook.config.RulesLocation;
 import io.fleetgate.webhook.config.StoreLocation;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.feed.ClusterFeed;
 import io.fleetgate.webhook.feed.DirectoryFeed;
 import io.fleetgate.webhook.feed.Feed;
+import io.fleetgate.webhook.feed.FieldManagers;
 import io.fleetgate.webhook.feed.LoadWarnings;
 import io.fleetgate.webhook.rules.DefaultRules;
 import io.fleetgate.webhook.rules.RuleSource;
@@ -42,19 +40,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** All that decisions are based on: the fleet, what configs watch, and the modes of the rules. */
 record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements AutoCloseable {
-    static final List<Kind<?>> FLEET =
-            Stream.concat(SolarKinds.ALL.stream(), HapticKinds.ALL.stream()).toList();
-    static final List<Kind<?>> KINDS =
-            Stream.concat(FLEET.stream(), OpenBaoKinds.ALL.stream()).toList();
-    private static final List<Projection<?>> INDEXES = Stream.<Projection<?>>concat(
-                    FleetIndexes.ALL.stream(), Stream.of(Claims.BY_NAMESPACE))
-            .toList();
+
     private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
     private static final Duration FILE_CHECK = Duration.ofSeconds(1);
     private static final Duration CONFIG_MAP_CHECK = Duration.ofSeconds(2);
@@ -76,7 +70,7 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
                 yield new Sources(feed, watched, rules);
             }
             case StoreLocation.Directory(Path folder) -> {
-                DirectoryFeed feed = DirectoryFeed.read(folder, KINDS, INDEXES);
+                DirectoryFeed feed = DirectoryFeed.read(folder);
                 GivenWatchedFeed watched = watched(feed, config.scope());
                 LoadWarnings.of(feed, rules.current().with(config.tenants()), watched::isSeen)
                         .forEach(LOG::warn);
@@ -109,8 +103,8 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
 
     /** An installation without tenants needs neither their CRDs nor the right to read Roles. */
     private static FleetStore store(WebhookConfig config, ReadTimes reads, StoreListener listener) {
-        Snapshot empty = Snapshot.empty(KINDS, INDEXES);
-        List<Interest> interests = new ArrayList<>(Interest.inAll(FLEET));
+        Snapshot empty = PlannedKinds.UNREAD;
+        List<Interest> interests = new ArrayList<>(Interest.inAll(PlannedKinds.FLEET));
         if (config.tenants().tenancy() instanceof Tenancy.Multi) {
             interests.addAll(TenancyInterests.ofPreviews());
         } else {
@@ -118,6 +112,12 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
                 empty = empty.with(
                         kind, new Completeness.ReadFailed("the webhook reads tenants only with --tenancy=multi"));
             }
+        }
+        if (!(config.api() instanceof ApiListener.Off)) {
+            FieldManagers managers = new FieldManagers();
+            interests.replaceAll(interest -> PlannedKinds.FLEET.contains(interest.kind())
+                    ? new Interest(interest.kind(), Set.of(), Optional.of(managers))
+                    : interest);
         }
         return FleetStore.start(ClusterClient.create(config.kubeconfig()), empty, interests, reads, listener);
     }

@@ -4,16 +4,13 @@ import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.watch.ReadTimes;
 import io.fleetgate.haproxy.ChildLimits;
 import io.fleetgate.haproxy.HaproxyBinary;
-import io.fleetgate.object.KindCatalog;
-import io.fleetgate.plan.Planner;
+import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.webhook.config.ApiListener;
 import io.fleetgate.webhook.config.HaproxyChoice;
 import io.fleetgate.webhook.config.WebhookConfig;
-import io.fleetgate.webhook.dryrun.DryRunRoutes;
-import io.fleetgate.webhook.dryrun.PlanMemory;
-import io.fleetgate.webhook.explain.ExplainRoutes;
+import io.fleetgate.webhook.dryrun.Uploads;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.health.HealthRoutes;
 import io.fleetgate.webhook.health.StatusRoute;
@@ -21,7 +18,6 @@ import io.fleetgate.webhook.http.BodyReader;
 import io.fleetgate.webhook.http.Deadlines;
 import io.fleetgate.webhook.http.WebServer;
 import io.fleetgate.webhook.http.WithheldRoutes;
-import io.fleetgate.webhook.http.WorkPool;
 import io.fleetgate.webhook.metrics.AdmissionMetrics;
 import io.fleetgate.webhook.metrics.CertificateMetrics;
 import io.fleetgate.webhook.metrics.Metrics;
@@ -39,7 +35,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Handler;
 import org.slf4j.Logger;
@@ -51,13 +46,9 @@ final class Webhook implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Webhook.class);
     private static final int LARGEST_BODY = 8 * 1024 * 1024;
     private static final int LARGEST_BODIES_AT_ONCE = 2;
-    private static final int PLANS_AT_ONCE = Math.max(2, Runtime.getRuntime().availableProcessors() / 2);
-    private static final int PLANS_WAITING = 16;
-    /** Two fifths of the heap; the rest is for the store, and for what is thrown away soon, which is more than is kept. */
-    private static final long MEMORY_FOR_PLANS = Runtime.getRuntime().maxMemory() / 5 * 2;
 
     private final Deadlines deadlines = new Deadlines();
-    private final WorkPool planThreads = new WorkPool("plan-", PLANS_AT_ONCE, PLANS_WAITING);
+    private final Previews previews;
     private final ServedCertificates tls;
     private final Optional<Reachability> reachability;
     private final Sources sources;
@@ -75,15 +66,18 @@ final class Webhook implements AutoCloseable {
         this.sources = sources;
         this.judges = new WatchedJudges(sources.watched(), config.scope(), haproxy(config.haproxy()));
         Feed feed = sources.feed();
-        KindCatalog kinds = new KindCatalog(Sources.KINDS);
+
         Consumer<RoutesConfig> health =
                 new HealthRoutes(this::missing, this::notices).andThen(new StatusRoute(this::missing, tls::current));
         Metrics metrics = new Metrics();
         StoreMetrics.addTo(
-                metrics, feed, config.tenants().tenancy() instanceof Tenancy.Multi ? Sources.KINDS : Sources.FLEET);
+                metrics,
+                feed,
+                config.tenants().tenancy() instanceof Tenancy.Multi ? PlannedKinds.ALL : PlannedKinds.FLEET);
         CertificateMetrics.addTo(metrics, tls);
+        metrics.addReadiness(() -> missing().isEmpty());
         ValidateHandler validate = new ValidateHandler(
-                kinds,
+                PlannedKinds.CATALOG,
                 feed::snapshot,
                 judge,
                 judges::now,
@@ -91,9 +85,13 @@ final class Webhook implements AutoCloseable {
                 deadlines,
                 config.decisionTimeout(),
                 config.consequenceTimeout(),
-                new AdmissionMetrics(metrics, Sources.KINDS));
-        Consumer<RoutesConfig> previews = dryRun(config, kinds, new PlanMetrics(metrics))
-                .andThen(new ExplainRoutes(feed::snapshot, config.rollout(), planThreads, config.dryRunTimeout()));
+                new AdmissionMetrics(metrics, PlannedKinds.ALL));
+        this.previews = new Previews(
+                config,
+                sources,
+                judges,
+                new Uploads(bodies(), deadlines, config.dryRunTimeout()),
+                new PlanMetrics(metrics));
         Consumer<RoutesConfig> routes =
                 health.andThen(config.api() instanceof ApiListener.Shared ? previews : new WithheldRoutes());
 
@@ -103,8 +101,9 @@ final class Webhook implements AutoCloseable {
                 ? Optional.of(WebServer.https(
                         address, tls.listener(), new Handler.Wrapper(), previews, deadlines, config.dryRunTimeout()))
                 : Optional.empty();
-        this.management =
-                config.managementListen().map(address -> WebServer.plain(address, health.andThen(metrics), deadlines));
+        this.management = config.managementListen()
+                .map(address ->
+                        WebServer.plain(address, health.andThen(metrics).andThen(previews.description()), deadlines));
     }
 
     /** The webhook with the published rules, over the store that the configuration names. */
@@ -151,29 +150,13 @@ final class Webhook implements AutoCloseable {
         reachability.ifPresent(Reachability::close);
         sources.close();
         judges.close();
-        planThreads.close();
+        previews.close();
         deadlines.close();
     }
 
     /** Each endpoint has memory of its own for large bodies, so that neither can take the other's. */
     private static BodyReader bodies() {
         return new BodyReader(LARGEST_BODY, LARGEST_BODIES_AT_ONCE);
-    }
-
-    private DryRunRoutes dryRun(WebhookConfig config, KindCatalog kinds, PlanMetrics metrics) {
-        Supplier<Planner> planner =
-                () -> new Planner(sources.rules().current().with(config.tenants()), config.rollout());
-        return new DryRunRoutes(
-                sources.feed()::snapshot,
-                judges::configs,
-                kinds,
-                planner,
-                bodies(),
-                deadlines,
-                planThreads,
-                new PlanMemory(MEMORY_FOR_PLANS),
-                config.dryRunTimeout(),
-                metrics);
     }
 
     private List<String> notices() {

@@ -23,10 +23,12 @@ import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
@@ -49,6 +51,18 @@ final class RunningWebhook implements AutoCloseable {
     /** Over the fleet of the demo, with the published rules. */
     static RunningWebhook overExampleFleet(Path certificates) throws Exception {
         return of(certificates, "store=dir:../docs/examples/fleet");
+    }
+
+    /** Over that fleet with configs and tenants beside it. */
+    static RunningWebhook overEverything(Path folder, String... settings) throws Exception {
+        Path store = Files.createDirectory(folder.resolve("store"));
+        Files.createSymbolicLink(
+                store.resolve("examples"), Path.of("../docs/examples/fleet").toAbsolutePath());
+        Files.copy(Path.of("src/test/resources/answers/fleet.yaml"), store.resolve("more.yaml"));
+        return of(
+                folder.resolve("certificates"),
+                Stream.concat(Stream.of("store=dir:" + store), Stream.of(settings))
+                        .toArray(String[]::new));
     }
 
     /** Over a fleet without objects, allowing whatever it can read. */

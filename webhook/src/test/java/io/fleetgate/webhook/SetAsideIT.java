@@ -8,7 +8,6 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.object.Kind;
 import io.fleetgate.policy.RulePolicy;
 import io.fleetgate.rollout.RolloutPolicy;
-import io.fleetgate.settlement.FleetIndexes;
 import io.fleetgate.store.Snapshot;
 import io.fleetgate.webhook.feed.DirectoryFeed;
 import io.fleetgate.webhook.validate.FleetJudge;
@@ -74,8 +73,7 @@ class SetAsideIT {
     }
 
     private static Snapshot stored() {
-        try (DirectoryFeed feed =
-                DirectoryFeed.read(Path.of("../docs/examples/fleet"), SolarKinds.ALL, FleetIndexes.ALL)) {
+        try (DirectoryFeed feed = DirectoryFeed.read(Path.of("../docs/examples/fleet"))) {
             return feed.snapshot();
         }
     }

@@ -66,7 +66,8 @@ public final class TenancySettings {
         }
     }
 
-    private static TenantPolicy policy(SettingValues values, ScopePolicy scope, String own) {
+    /** The same for an installation in the namespace {@code own}. */
+    public static TenantPolicy policy(SettingValues values, ScopePolicy scope, String own) {
         boolean isMulti =
                 values.oneOf(TENANCY.name(), List.of("single", "multi")).equals("multi");
         ObjectKey subject = account(values, SUBJECT)

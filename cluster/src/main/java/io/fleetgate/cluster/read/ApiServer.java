@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.http.AsyncBody;
@@ -78,6 +79,18 @@ public final class ApiServer {
             return JSON.readTree(body);
         } catch (JsonProcessingException e) {
             throw ReadFailure.malformed("it is no JSON, or too long");
+        }
+    }
+
+    /** The same, with a missing node where the API server says that there is no such object; a failure names the path. */
+    public JsonNode find(String path) throws IOException {
+        try {
+            return read(path);
+        } catch (IOException e) {
+            if (ReadFailure.isNotFound(e)) {
+                return MissingNode.getInstance();
+            }
+            throw new IOException("/" + path + ": " + e.getMessage(), e);
         }
     }
 

@@ -11,10 +11,15 @@ import io.fleetgate.cluster.read.ReadFailure;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /** Asks an API server about somebody else. Nothing is remembered. */
 public record AccessReviews(KubernetesClient client) {
@@ -43,6 +48,32 @@ public record AccessReviews(KubernetesClient client) {
         return status("authorization.k8s.io/v1/subjectaccessreviews", spec)
                 .path("allowed")
                 .asBoolean();
+    }
+
+    /**
+     * Whose a token is; empty where it is nobody's.
+     *
+     * @param audiences for one of which it has to be; none for the API server's own
+     * @throws IOException where the API server does not say
+     */
+    public Optional<User> identify(String token, Set<String> audiences) throws IOException {
+        JsonNode status = status(
+                "authentication.k8s.io/v1/tokenreviews",
+                JSON.createObjectNode().put("token", token).putPOJO("audiences", audiences));
+        boolean isForUs = audiences.isEmpty() || !Collections.disjoint(audiences, texts(status.path("audiences")));
+        return Optional.of(status.path("user"))
+                .filter(_ -> isForUs && status.path("authenticated").asBoolean())
+                .map(user -> new User(
+                        user.path("username").asText(),
+                        user.path("uid").asText(),
+                        texts(user.path("groups")),
+                        user.path("extra")
+                                .propertyStream()
+                                .collect(Collectors.toMap(Map.Entry::getKey, extra -> texts(extra.getValue())))));
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 
     private JsonNode status(String resource, ObjectNode spec) throws IOException {

@@ -71,12 +71,17 @@ public final class StoredTree {
                 metadata.set(field, value(3));
             }
         }
+        removeLastApplied(metadata);
+        return metadata;
+    }
+
+    /** Takes out the copy of the whole object that {@code kubectl apply} keeps. */
+    public static void removeLastApplied(ObjectNode metadata) {
         if (metadata.get("annotations") instanceof ObjectNode annotations
                 && annotations.remove(LAST_APPLIED) != null
                 && annotations.isEmpty()) {
             metadata.remove("annotations");
         }
-        return metadata;
     }
 
     private JsonNode value(int depth) throws IOException {

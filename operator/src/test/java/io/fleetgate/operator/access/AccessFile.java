@@ -52,7 +52,15 @@ final class AccessFile {
     }
 
     static Map<String, List<Role>> roles() {
-        return new TreeMap<>(Map.of("core", core(), "certificates", certificates(), "tenants", tenants()));
+        return new TreeMap<>(Map.of(
+                "core",
+                core(),
+                "certificates",
+                certificates(),
+                "tenants",
+                tenants(),
+                "dryRun",
+                List.of(Role.everywhere("fleetgate-dry-run", WebhookAccess.toReview(), WEBHOOK))));
     }
 
     private static List<Role> core() {

@@ -23,7 +23,10 @@ class AccessFileTest {
 
     @Test
     void theWebhookCanStoreNothing() {
-        assertThat(rulesOf("fleetgate-webhook")).flatMap(AccessRule::verbs).containsOnly("get", "list", "watch");
+        assertThat(rulesOf("fleetgate-webhook"))
+                .filteredOn(rule -> !List.of("get", "list", "watch").containsAll(rule.verbs()))
+                .flatMap(AccessRule::resources)
+                .containsExactly("tokenreviews", "subjectaccessreviews");
     }
 
     @Test

@@ -31,6 +31,22 @@ final class WebhookAccess {
                 rule("and whether it was handed over.", List.of(TenancyKinds.ROLE_BINDING), GET, Tenancy.Multi.MARKER));
     }
 
+    static List<AccessRule> toReview() {
+        return List.of(
+                new AccessRule(
+                        "Who calls /v1/,",
+                        "authentication.k8s.io",
+                        List.of("tokenreviews"),
+                        List.of(),
+                        List.of("create")),
+                new AccessRule(
+                        "and what he may read. Neither is stored.",
+                        "authorization.k8s.io",
+                        List.of("subjectaccessreviews"),
+                        List.of(),
+                        List.of("create")));
+    }
+
     static AccessRule toRules() {
         return new AccessRule("The modes of rules.", "", List.of("configmaps"), List.of("fleetgate-rules"), GET);
     }

@@ -65,8 +65,9 @@ record PassConditions(FleetObject<?> config, Redaction redaction) {
                         FORBIDDEN,
                         ConditionState.Status.TRUE,
                         FORBIDDEN,
-                        redaction.text("the operator lacks a right; have this added to the values of the chart: "
-                                + FirstFew.of(lines))));
+                        redaction.text(
+                                "the operator lacks a right; have this added to the entries in the values of the chart: "
+                                        + FirstFew.of(lines))));
     }
 
     private List<ConditionState> nothingDone(String reason, String why) {

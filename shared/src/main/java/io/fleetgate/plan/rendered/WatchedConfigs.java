@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.object.GroupKind;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.applied.LiveCluster;
 import io.fleetgate.resource.ResourceView;
 import io.fleetgate.resource.WatchedResources;
 import io.fleetgate.resource.watch.GroupVersionResource;
@@ -56,6 +57,11 @@ public record WatchedConfigs(
     public WatchedConfigs naming(Collection<ObjectNode> objects) {
         ResourceNames more = names.with(objects);
         return new WatchedConfigs(completeness, configs, resources, policy, more, apis.with(objects), checks);
+    }
+
+    /** The same with fewer configs, which apply to another cluster or to none. */
+    public WatchedConfigs with(List<TemplateConfig> some, Optional<LiveCluster> cluster) {
+        return new WatchedConfigs(completeness, some, resources, policy, names, apis, new ChecksOver(checks, cluster));
     }
 
     /** Everything that is watched as the resource, by whichever config. */

@@ -69,6 +69,13 @@ final class KindSchema {
                 : new KindSchema(JsonNodeFactory.instance.objectNode(), 0, patterns);
     }
 
+    /** An object with the defaults, and without the nulls, as it is stored; as it is, where that would be too large. */
+    ObjectNode defaulted(ObjectNode object, Allowance time) {
+        StoredForm form = new StoredForm(definitions, time);
+        JsonNode stored = form.of(object, schema.getSchemaNode());
+        return form.isTooLarge() ? object : (ObjectNode) stored;
+    }
+
     /** What it takes in memory, about, but for its patterns. */
     long bytes() {
         return bytes;

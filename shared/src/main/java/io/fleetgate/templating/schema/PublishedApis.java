@@ -95,6 +95,19 @@ public final class PublishedApis implements SchemaRule, KindScopes {
                 : new BuiltInKinds().of(apiVersion, kind);
     }
 
+    /** A custom resource as its definition has it stored. Kubernetes' own kinds get their defaults from code that no schema shows. */
+    public ObjectNode defaulted(ObjectNode object, Allowance time) {
+        KindName kind = KindName.of(object);
+        PublishedKinds document = kinds.get(kind);
+        try {
+            return document == null || BuiltInKinds.hasGroup(kind.group())
+                    ? object
+                    : ready.of(kind, document).defaulted(object, time);
+        } catch (SchemaException unreadable) {
+            return object;
+        }
+    }
+
     /** Which resources the kinds are served as. */
     public ResourceNames names() {
         return names;

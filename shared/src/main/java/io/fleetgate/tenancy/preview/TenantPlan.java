@@ -2,6 +2,7 @@ package io.fleetgate.tenancy.preview;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.object.ObjectId;
+import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.tenancy.provision.Ruling;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,13 @@ import java.util.Optional;
  */
 public record TenantPlan(
         String namespace, List<Ruling> claims, List<String> waitsFor, List<Difference> objects, List<Loss> losses) {
+    /** Whether a right appears. */
+    public boolean widens() {
+        return objects.stream()
+                .filter(object -> object.id().kind().equals(TenancyKinds.ROLE))
+                .flatMap(object -> object.facts().stream())
+                .anyMatch(fact -> fact.startsWith("+"));
+    }
 
     /** Our part of one object; empty on the side on which it is not there. */
     public record Difference(ObjectId id, Optional<ObjectNode> before, Optional<ObjectNode> after) {
@@ -22,6 +30,11 @@ public record TenantPlan(
         /** {@code create}, {@code update} or {@code delete}. */
         public String action() {
             return before.isEmpty() ? "create" : after.isEmpty() ? "delete" : "update";
+        }
+
+        /** The rights, labels and limits that vanish, after a {@code -}, and then those that appear, after a {@code +}. */
+        public List<String> facts() {
+            return Facts.lines(this).map(String::strip).toList();
         }
     }
 

@@ -3,7 +3,6 @@ package io.fleetgate.webhook.config;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
-import java.util.List;
 import java.util.Optional;
 
 /** Where {@code /v1/} is served. */
@@ -13,11 +12,6 @@ public sealed interface ApiListener {
             "HOST:PORT|off",
             "",
             "Where to serve /v1/, by HTTPS and apart from /validate; without it on --listen.");
-    Setting AUTH = new Setting(
-            "auth",
-            "none",
-            "none",
-            "How callers of /v1/ are known; with none, /v1/ is served on loopback addresses only.");
 
     /** Nowhere. */
     record Off() implements ApiListener {}
@@ -28,17 +22,16 @@ public sealed interface ApiListener {
     /** On an address of its own, which a network can keep apart. */
     record Own(ListenAddress address) implements ApiListener {}
 
-    /** What is set; a preview shows the fleet, so other machines never reach it while callers are not known. */
-    static ApiListener of(SettingValues values, ListenAddress admission) {
-        values.oneOf(AUTH.name(), List.of("none"));
+    /** What is set, as far as that is safe. */
+    static ApiListener of(SettingValues values, ListenAddress admission, AccessConfig access) {
         if (values.text(LISTEN.name()).isEmpty()) {
-            return admission.isLoopback() ? new Shared() : new Off();
+            return access.isSafeOn(admission) ? new Shared() : new Off();
         }
         Optional<ListenAddress> own = values.optionalAddress(LISTEN.name());
-        if (own.isPresent() && !own.get().isLoopback()) {
+        if (own.isPresent() && !access.isSafeOn(own.get())) {
             values.refuse(
                     LISTEN.name(),
-                    "would show the fleet to callers that are not known (--auth=none); name a loopback address");
+                    "would show the fleet to callers that are not known (--auth=none); name a loopback address, or set --auth");
         }
         return own.<ApiListener>map(Own::new).orElseGet(Off::new);
     }

@@ -32,6 +32,7 @@ import java.util.Optional;
 public record WebhookConfig(
         ListenAddress listen,
         ApiListener api,
+        AccessConfig access,
         StoreLocation store,
         CertificateSource certificates,
         Optional<String> registration,
@@ -86,7 +87,10 @@ public record WebhookConfig(
                     "Where to serve health, and metrics, over plain HTTP (default off with a folder, 127.0.0.1:9443 with a cluster)."),
             FleetSettings.STALE_AFTER,
             ApiListener.LISTEN,
-            ApiListener.AUTH,
+            AccessConfig.AUTH,
+            AccessConfig.AUDIENCES,
+            AccessConfig.RATE,
+            AccessConfig.CONCURRENCY,
             new Setting(
                     "decision-timeout",
                     "DURATION",
@@ -141,10 +145,12 @@ public record WebhookConfig(
         boolean logsAsJson = values.oneOf("log-format", List.of("text", "json")).equals("json");
         CertificateSource certificates = CertificateSource.of(values);
         Optional<String> registration = registration(values, store);
-        ApiListener api = ApiListener.of(values, listen);
+        AccessConfig access = AccessConfig.of(values, store);
+        ApiListener api = ApiListener.of(values, listen, access);
         return values.check(() -> new WebhookConfig(
                 listen,
                 api,
+                access,
                 store,
                 certificates,
                 registration,

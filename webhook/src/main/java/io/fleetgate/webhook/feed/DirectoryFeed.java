@@ -1,16 +1,11 @@
 package io.fleetgate.webhook.feed;
 
-import io.fleetgate.object.Kind;
-import io.fleetgate.store.Completeness;
-import io.fleetgate.store.Projection;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.store.Snapshot;
-import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.webhook.http.StartException;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The fleet as a folder of YAML files has it, read once. */
 public final class DirectoryFeed implements Feed {
@@ -27,24 +22,18 @@ public final class DirectoryFeed implements Feed {
      *
      * @throws StartException when the folder or a file in it cannot be read; says everything that is wrong, with file and line
      */
-    public static DirectoryFeed read(Path folder, Collection<Kind<?>> kinds, Collection<Projection<?>> projections) {
-        FolderReader reader = new FolderReader(kinds);
+    public static DirectoryFeed read(Path folder) {
+        FolderReader reader = new FolderReader(PlannedKinds.ALL);
         List<FiledObject> objects = reader.read(folder);
         if (!reader.problems().isEmpty()) {
             throw new StartException(
                     "cannot read the fleet in " + folder + ":\n  " + String.join("\n  ", reader.problems()));
         }
-        Snapshot snapshot = Snapshot.empty(kinds, projections);
-        Set<Kind<?>> read = new LinkedHashSet<>(kinds);
-        read.addAll(TenancyKinds.OF_BOUNDARIES);
-        for (FiledObject filed : objects) {
-            snapshot = snapshot.with(filed.object());
-            read.add(filed.object().kind());
-        }
-        for (Kind<?> kind : read) {
-            snapshot = snapshot.with(kind, Completeness.COMPLETE);
-        }
-        return new DirectoryFeed(snapshot, objects);
+        return new DirectoryFeed(
+                PlannedKinds.snapshotOf(objects.stream()
+                        .<FleetObject<?>>map(FiledObject::object)
+                        .toList()),
+                objects);
     }
 
     /** The objects with the places where they are written, in the order of the files. */

@@ -6,6 +6,8 @@ public enum ErrorCode {
     MALFORMED_REVIEW(400, "MalformedReview", "The body is not an AdmissionReview that can be answered"),
     MALFORMED_REQUEST(400, "MalformedRequest", "The request cannot be read"),
     NESTED_TOO_DEEP(400, "NestedTooDeep", "The body is nested too deep"),
+    UNAUTHORIZED(401, "Unauthorized", "The caller is not known"),
+    FORBIDDEN(403, "Forbidden", "The caller may not read what he asks about"),
     NOT_FOUND(404, "NotFound", "There is nothing here"),
     METHOD_NOT_ALLOWED(405, "MethodNotAllowed", "The method is not allowed here"),
     NOT_ACCEPTABLE(406, "NotAcceptable", "There is no such representation"),
@@ -13,6 +15,7 @@ public enum ErrorCode {
     BODY_TOO_LARGE(413, "BodyTooLarge", "The body is too large"),
     PLAN_TOO_LARGE(413, "PlanTooLarge", "The change reaches too many targets for this process"),
     UNSUPPORTED_MEDIA_TYPE(415, "UnsupportedMediaType", "The body is of a type that is not read here"),
+    TOO_MANY_REQUESTS(429, "TooManyRequests", "The caller asks too much"),
     INTERNAL_ERROR(500, "InternalError", "The request met a bug of this server"),
     OVERLOADED(503, "Overloaded", "Too many large requests at once"),
     DEADLINE_EXCEEDED(503, "DeadlineExceeded", "Could not decide in time");

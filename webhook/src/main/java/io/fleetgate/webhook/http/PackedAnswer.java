@@ -66,6 +66,7 @@ public final class PackedAnswer {
     /** Takes the answer as it comes. */
     private static final class Packing extends OutputStream {
         private static final int PLAIN = 1024 * 1024;
+        private static final int MOST_PACKED = 16 * PLAIN;
 
         private final ByteArrayOutputStream plain = new ByteArrayOutputStream();
         private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
@@ -85,6 +86,10 @@ public final class PackedAnswer {
             int fitting = Math.min(length, PLAIN - plain.size());
             plain.write(bytes, offset, fitting);
             deflating.write(bytes, offset + fitting, length - fitting);
+            if (packed.size() > MOST_PACKED) {
+                throw ErrorCode.PLAN_TOO_LARGE.refusal(
+                        "the answer takes more than 16 MiB even compressed; ask with objects=change, or change less at once");
+            }
         }
 
         @Override

@@ -6,7 +6,7 @@ public final class ProblemException extends RuntimeException {
 
     private final transient ProblemDocument problem;
 
-    ProblemException(ProblemDocument problem) {
+    public ProblemException(ProblemDocument problem) {
         super(problem.detail(), null, false, false);
         this.problem = problem;
     }

@@ -20,7 +20,7 @@ public final class QueryParameters {
                 .findFirst()
                 .ifPresent(name -> {
                     throw ErrorCode.MALFORMED_REQUEST.refusal("there is no query parameter "
-                            + PrintableText.quoted(name) + "; use " + String.join(" or ", known));
+                            + PrintableText.quoted(name) + "; use " + String.join(", ", known));
                 });
     }
 }

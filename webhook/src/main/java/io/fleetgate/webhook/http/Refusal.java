@@ -4,6 +4,7 @@ import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +20,12 @@ final class Refusal {
 
     /** Answers, and drops what is left of the body. */
     static void answer(Context context, ProblemDocument problem, Deadlines deadlines) {
+        if (problem.status() == ErrorCode.UNAUTHORIZED.status()) {
+            context.header("WWW-Authenticate", "Bearer");
+        } else if (List.of(ErrorCode.TOO_MANY_REQUESTS.code(), ErrorCode.OVERLOADED.code())
+                .contains(problem.code())) {
+            context.header("Retry-After", "1");
+        }
         boolean awaitsContinue = context.header("Expect") != null;
         try {
             if (!awaitsContinue && isRead(context)) {

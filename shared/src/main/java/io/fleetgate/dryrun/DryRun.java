@@ -1,0 +1,98 @@
+package io.fleetgate.dryrun;
+
+import io.fleetgate.document.Document;
+import io.fleetgate.document.DocumentProblem;
+import io.fleetgate.document.DocumentStream;
+import io.fleetgate.document.Documents;
+import io.fleetgate.document.Limits;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.plan.ObjectPlan;
+import io.fleetgate.plan.Plan;
+import io.fleetgate.plan.PlanProblem;
+import io.fleetgate.plan.Proposal;
+import io.fleetgate.plan.TargetScope;
+import io.fleetgate.plan.rendered.WatchedConfigs;
+import io.fleetgate.sight.VisiblePlanner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * One dry-run.
+ *
+ * @param reviews reads what an AdmissionReview proposes
+ */
+public record DryRun(VisiblePlanner planner, Function<Document, Proposal> reviews, DryRunOptions options) {
+    private static final int MOST_MISTAKES = 20;
+
+    /**
+     * Plans the stream at the beginning of a buffer.
+     *
+     * @throws RefusedException where any of it cannot be read: a plan of the rest would mislead
+     * @throws io.fleetgate.sight.ForbiddenException where the caller may not read what he asks about
+     */
+    public Plan plan(byte[] buffer, int length) {
+        SourceMap sources =
+                new SourceMap(buffer, length, options.find(DryRunOption.FILE).orElse(""));
+        List<Proposal> given = proposals(Documents.read(buffer, length, Limits.DEFAULT), sources);
+        planner.authorize(given);
+        List<PlanProblem> conflicts = new ArrayList<>();
+        List<Proposal> whole = given.stream()
+                .map(proposal -> proposal instanceof Proposal.Apply apply ? asStored(apply, conflicts) : proposal)
+                .toList();
+        Plan plan = planner.plan(
+                        whole, options.says(DryRunOption.TARGETS, "all") ? TargetScope.ALL : TargetScope.CHANGED)
+                .with(options.says(DryRunOption.FORCE, "true") ? List.of() : conflicts);
+        boolean isBrief = options.says(DryRunOption.OBJECTS, "change");
+        return new Plan(
+                plan.problems().stream().map(sources::locate).toList(),
+                plan.targets(),
+                plan.objects().stream()
+                        .filter(object -> !isBrief || object.origin() == ObjectPlan.Origin.CHANGE)
+                        .toList(),
+                plan.rendered(),
+                plan.applied(),
+                plan.tenants());
+    }
+
+    private List<Proposal> proposals(DocumentStream stream, SourceMap sources) {
+        if (!stream.isComplete()) {
+            throw refusal(stream.problems(), sources);
+        }
+        WatchedConfigs watched = planner.watched()
+                .naming(stream.documents().stream().map(Document::json).toList());
+        Proposals proposals =
+                new Proposals(watched, options.find(DryRunOption.NAMESPACE).orElse("default"), sources, planner.time());
+        stream.documents().forEach(document -> proposals.add(document, reviews));
+        options.all(DryRunOption.DELETE).forEach(proposals::addDelete);
+        if (proposals.all().isEmpty()) {
+            throw RefusedException.documents("nothing is proposed; send documents, or name what is to be deleted");
+        }
+        return proposals.all();
+    }
+
+    private Proposal asStored(Proposal.Apply apply, List<PlanProblem> conflicts) {
+        return options.find(DryRunOption.FIELD_MANAGER)
+                .filter(_ -> apply.kind().isKnown())
+                .flatMap(manager -> planner.whole()
+                        .find(apply.kind(), apply.key())
+                        .map(stored -> new ServerSideApply(
+                                stored.document(), apply.object().document(), manager)))
+                .map(applied -> {
+                    applied.conflicts().forEach(conflict -> conflicts.add(PlanProblem.at(apply, conflict)));
+                    return new Proposal.Apply(FleetObject.read(apply.kind(), applied.merged()), apply.source());
+                })
+                .orElse(apply);
+    }
+
+    private static RefusedException refusal(List<DocumentProblem> mistakes, SourceMap sources) {
+        String more =
+                mistakes.size() > MOST_MISTAKES ? "and " + (mistakes.size() - MOST_MISTAKES) + " more problems; " : "";
+        return RefusedException.documents(mistakes.stream()
+                .limit(MOST_MISTAKES)
+                .map(mistake -> sources.place(mistake.document(), mistake.line()) + ": "
+                        + mistake.problem().sentence())
+                .collect(Collectors.joining("\n", "", " (" + more + "nothing was judged)")));
+    }
+}

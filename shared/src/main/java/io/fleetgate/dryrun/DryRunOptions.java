@@ -1,0 +1,27 @@
+package io.fleetgate.dryrun;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The options of one dry-run; making them throws a {@link RefusedException} for a wrong one. */
+public record DryRunOptions(Map<DryRunOption, List<String>> values) {
+    public DryRunOptions {
+        values = Collections.unmodifiableMap(new TreeMap<>(values));
+        values.forEach(DryRunOption::check);
+    }
+
+    List<String> all(DryRunOption option) {
+        return values.getOrDefault(option, List.of());
+    }
+
+    Optional<String> find(DryRunOption option) {
+        return all(option).stream().findFirst();
+    }
+
+    boolean says(DryRunOption option, String value) {
+        return all(option).contains(value);
+    }
+}

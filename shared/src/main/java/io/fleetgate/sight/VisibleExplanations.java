@@ -1,0 +1,93 @@
+package io.fleetgate.sight;
+
+import io.fleetgate.explain.Arrival;
+import io.fleetgate.explain.Placement;
+import io.fleetgate.explain.Prospect;
+import io.fleetgate.explain.Standing;
+import io.fleetgate.explain.TargetExplanation;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.plan.Room;
+import io.fleetgate.rollout.Rejection;
+import io.fleetgate.rollout.RolloutPolicy;
+import io.fleetgate.rollout.SettledFleet;
+import io.fleetgate.rollout.TargetResolution;
+import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Explanations of objects that a caller may read. */
+public record VisibleExplanations(Snapshot whole, RolloutPolicy policy, Sight sight, Allowance time, Room room) {
+    /**
+     * What a target runs and why.
+     *
+     * @param prospects for how many losers it is worked out what would make them win
+     */
+    public TargetExplanation target(ObjectKey target, int prospects) {
+        TargetExplanation all = TargetExplanation.of(fleet(whole), target, prospects);
+        Snapshot visible = new VisibleFleet(whole, sight, time, room).around(List.of(target.namespace()));
+        return visible.equals(whole)
+                ? all
+                : shown(
+                        all,
+                        TargetExplanation.of(fleet(visible), target, prospects).standings());
+    }
+
+    /** Where a Profile or a Release arrives, of the targets that he may read. */
+    public Arrival arrival(Function<SettledFleet, Arrival> reach) {
+        SettledFleet fleet = fleet(whole);
+        Arrival all = reach.apply(fleet);
+        if (sight.isUnlimited()) {
+            return all;
+        }
+        List<Placement> accepted = shown(all.accepted(), fleet);
+        List<Placement> rejected = shown(all.rejected(), fleet);
+        List<ObjectKey> waiting = all.waiting().stream()
+                .filter(new VisibleResolutions(sight)::shows)
+                .toList();
+        boolean isAll =
+                accepted.equals(all.accepted()) && rejected.equals(all.rejected()) && waiting.equals(all.waiting());
+        return isAll
+                ? all
+                : new Arrival(
+                        all.object(),
+                        all.note().isEmpty() ? Sight.HIDDEN : all.note() + "; " + Sight.HIDDEN,
+                        accepted,
+                        rejected,
+                        waiting);
+    }
+
+    private List<Placement> shown(List<Placement> all, SettledFleet fleet) {
+        VisibleResolutions resolutions = new VisibleResolutions(sight);
+        return all.stream()
+                .filter(each -> resolutions.shows(each.target()))
+                .flatMap(each ->
+                        within(resolutions.of(fleet.target(each.target()).resolution()), each.standing(), List.of())
+                                .map(standing -> new Placement(each.target(), standing))
+                                .stream())
+                .toList();
+    }
+
+    private TargetExplanation shown(TargetExplanation all, List<Standing> derivable) {
+        TargetResolution resolution = new VisibleResolutions(sight).of(all.resolution());
+        List<Standing> standings = all.standings().stream()
+                .flatMap(standing -> within(resolution, standing, derivable).stream())
+                .toList();
+        return standings.equals(all.standings()) ? all : new TargetExplanation(resolution, standings, Sight.HIDDEN);
+    }
+
+    private static Optional<Standing> within(TargetResolution shown, Standing standing, List<Standing> derivable) {
+        Optional<Rejection> rejection = shown.rejection(standing.binding().key());
+        Optional<Prospect> prospect = standing.prospect().filter(_ -> derivable.contains(standing));
+        return rejection
+                .map(Rejection::rule)
+                .or(() ->
+                        standing.candidate().filter(shown.accepted()::contains).map(shown::rule))
+                .map(rule -> new Standing(standing.binding(), standing.candidate(), rejection, rule, prospect));
+    }
+
+    private SettledFleet fleet(Snapshot snapshot) {
+        return new SettledFleet(snapshot, policy, time);
+    }
+}

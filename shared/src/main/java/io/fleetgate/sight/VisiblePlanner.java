@@ -1,0 +1,160 @@
+package io.fleetgate.sight;
+
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.Kind;
+import io.fleetgate.plan.Plan;
+import io.fleetgate.plan.PlanProblem;
+import io.fleetgate.plan.Planner;
+import io.fleetgate.plan.Proposal;
+import io.fleetgate.plan.Room;
+import io.fleetgate.plan.TargetScope;
+import io.fleetgate.plan.UnredactedPlan;
+import io.fleetgate.plan.rendered.WatchedConfigs;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
+import io.fleetgate.resource.watch.GroupVersionResource;
+import io.fleetgate.resource.watch.ResourceNames;
+import io.fleetgate.rollout.reference.References;
+import io.fleetgate.scope.KindScope;
+import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Snapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Plans twice, over everything and over what the caller may read, and shows what both say. The verdict is that of the first. */
+public record VisiblePlanner(
+        Planner planner, Snapshot whole, WatchedConfigs watched, Sight sight, Allowance time, Room room) {
+    private static final Problem UNREAD = Problem.warning(
+            "",
+            Reason.HIDDEN,
+            "is not judged, as you may not list its like",
+            "ask for that right if configs may watch it");
+
+    /**
+     * Refuses proposals about objects of the fleet that he may not read.
+     *
+     * @throws ForbiddenException whatever is stored
+     */
+    public void authorize(List<Proposal> proposals) {
+        proposals.stream()
+                .filter(proposal -> proposal.kind().isKnown())
+                .forEach(proposal ->
+                        sight.require(proposal.kind(), proposal.key().namespace()));
+    }
+
+    /**
+     * The plan of at least one proposal.
+     *
+     * @throws ForbiddenException for an object of the fleet that he may not read, and for a config that watches such objects
+     */
+    public Plan plan(List<Proposal> proposals, TargetScope scope) {
+        if (sight.isUnlimited()) {
+            return planner.plan(whole, watched, proposals, scope, time, room);
+        }
+        authorize(proposals);
+        Map<Boolean, List<Proposal>> byRight =
+                proposals.stream().collect(Collectors.partitioningBy(readable(proposals)));
+        List<PlanProblem> unread = byRight.getOrDefault(false, List.of()).stream()
+                .map(proposal -> PlanProblem.at(proposal, UNREAD))
+                .toList();
+        return shown(byRight.getOrDefault(true, List.of()), scope, proposals.getFirst())
+                .with(unread);
+    }
+
+    /** A definition among the proposals may say that a kind is served as another resource; then he needs both. */
+    private Predicate<Proposal> readable(List<Proposal> proposals) {
+        ResourceNames renamed = names(proposals.stream()
+                .filter(proposal -> isReadable(proposal, watched.names()))
+                .toList());
+        return proposal -> isReadable(proposal, watched.names()) && isReadable(proposal, renamed);
+    }
+
+    private boolean isReadable(Proposal proposal, ResourceNames names) {
+        boolean isInNamespace =
+                watched.apis().of(proposal.kind().apiVersion(), proposal.kind().name()) != KindScope.CLUSTER;
+        return proposal.kind().isKnown()
+                || sight.mayList(
+                        resource(proposal, names),
+                        isInNamespace ? proposal.key().namespace() : Sight.CLUSTER_WIDE);
+    }
+
+    private Plan shown(List<Proposal> proposals, TargetScope scope, Proposal first) {
+        VisibleConfigs configs = new VisibleConfigs(watched, sight);
+        versions(proposals, HapticKinds.TEMPLATE_CONFIG).forEach(configs::require);
+        ResourceNames names = names(proposals);
+        Set<GroupVersionResource> resources = proposals.stream()
+                .filter(proposal -> !proposal.kind().isKnown())
+                .map(proposal -> resource(proposal, names))
+                .collect(Collectors.toSet());
+        WatchedConfigs visibleConfigs = configs.watching(resources);
+        Snapshot visible = new VisibleFleet(whole, sight, time, room)
+                .around(proposals.stream()
+                        .map(proposal -> proposal.key().namespace())
+                        .distinct()
+                        .toList());
+
+        UnredactedPlan derivable = planner.unredacted(visible, visibleConfigs, proposals, scope, time, room);
+        boolean isAll = visible.equals(whole)
+                && visibleConfigs.configs().size()
+                        == configs.concerned(resources).count();
+        Plan all = isAll
+                ? derivable.plan()
+                : planner.unredacted(
+                                whole, watched.with(watched.configs(), Optional.empty()), proposals, scope, time, room)
+                        .plan();
+
+        Overlap overlap = new Overlap(all, derivable.plan(), sight);
+        Plan shown = overlap.plan(scope);
+        List<PlanProblem> notes = new ArrayList<>(overlap.denials(shown, proposals));
+        if (overlap.lacksSomething(shown) || aimsAtHiddenTarget(proposals)) {
+            notes.add(PlanProblem.at(
+                    first,
+                    Problem.warning(
+                            "",
+                            Reason.HIDDEN,
+                            Sight.HIDDEN,
+                            "have somebody with more rights look at the same change")));
+        }
+        return new UnredactedPlan(shown.with(notes), derivable.secrets()).redacted();
+    }
+
+    /** A binding needs no grant to aim at a target. Were something said to be hidden only if that exists, it could be probed for. */
+    private boolean aimsAtHiddenTarget(List<Proposal> proposals) {
+        return !Stream.concat(
+                        versions(proposals, SolarKinds.RELEASE_BINDING).map(References::target),
+                        versions(proposals, SolarKinds.REGISTRY_BINDING).map(References::boundTarget))
+                .allMatch(new VisibleResolutions(sight)::shows);
+    }
+
+    /** The objects of a kind that are proposed, and those that they replace or delete. */
+    private <S> Stream<FleetObject<S>> versions(List<Proposal> proposals, Kind<S> kind) {
+        return proposals.stream()
+                .filter(proposal -> proposal.kind().isKnown() && proposal.kind().equals(kind))
+                .flatMap(proposal ->
+                        Stream.concat(given(proposal).map(kind::cast), whole.find(kind, proposal.key()).stream()));
+    }
+
+    private ResourceNames names(List<Proposal> proposals) {
+        return watched.names()
+                .with(proposals.stream()
+                        .flatMap(VisiblePlanner::given)
+                        .map(FleetObject::document)
+                        .toList());
+    }
+
+    private static Stream<FleetObject<?>> given(Proposal proposal) {
+        return proposal instanceof Proposal.Apply apply ? Stream.of(apply.object()) : Stream.empty();
+    }
+
+    private static GroupVersionResource resource(Proposal proposal, ResourceNames names) {
+        return names.of(proposal.kind().groupKind(), proposal.kind().version());
+    }
+}

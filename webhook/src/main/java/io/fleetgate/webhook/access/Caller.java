@@ -1,0 +1,10 @@
+package io.fleetgate.webhook.access;
+
+import io.fleetgate.sight.Sight;
+
+/**
+ * Somebody for the length of one request.
+ *
+ * @param name by which he is limited and logged
+ */
+public record Caller(String name, Sight sight) {}

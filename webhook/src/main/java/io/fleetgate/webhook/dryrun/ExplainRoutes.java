@@ -1,0 +1,59 @@
+package io.fleetgate.webhook.dryrun;
+
+import io.fleetgate.dryrun.Explained;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.report.PlanFormat;
+import io.fleetgate.rollout.RolloutPolicy;
+import io.fleetgate.sight.Sight;
+import io.fleetgate.sight.VisibleExplanations;
+import io.fleetgate.store.Snapshot;
+import io.fleetgate.webhook.api.Endpoint;
+import io.fleetgate.webhook.api.Parameter;
+import io.fleetgate.webhook.http.ErrorCode;
+import io.fleetgate.webhook.http.TimeAllowance;
+import io.javalin.http.Context;
+import io.javalin.http.HandlerType;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** {@code GET /v1/explain/...}: every candidate of a target with the rule that decided, and where a Profile or Release arrives. */
+public record ExplainRoutes(Supplier<Snapshot> feed, RolloutPolicy policy, Workshop workshop) {
+    private static final Parameter LIMIT = new Parameter(
+            "limit",
+            "[0-9]{1,3}|1000",
+            false,
+            "For how many losers, or targets, more is said; else " + Explained.USUAL_LIMIT + ".");
+
+    public Stream<Endpoint> endpoints() {
+        return Stream.of(Explained.values())
+                .map(subject -> new Endpoint(
+                        HandlerType.GET,
+                        "/v1/explain/" + subject.kind().plural() + "/{namespace}/{name}",
+                        "explain" + subject.kind().name(),
+                        subject == Explained.TARGET
+                                ? "What a Target runs, and why."
+                                : "Where a " + subject.kind().name() + " arrives, and where not.",
+                        List.of(LIMIT),
+                        subject == Explained.TARGET ? "explanation" : "reach",
+                        Explained.FORMATS,
+                        (context, sight, format) -> explain(subject, context, sight, format)));
+    }
+
+    private String explain(Explained subject, Context context, Sight sight, PlanFormat format) throws Exception {
+        int limit = LIMIT.in(context, "a number from 0 to 1000")
+                .map(Integer::parseInt)
+                .orElse(Explained.USUAL_LIMIT);
+        ObjectKey key = new ObjectKey(context.pathParam("namespace"), context.pathParam("name"));
+        try (PlanMemory.Share share = workshop.memory().share()) {
+            VisibleExplanations fleet =
+                    new VisibleExplanations(feed.get(), policy, sight, TimeAllowance.of(workshop.limit()), share);
+            byte[] answer = workshop.threads()
+                    .run(workshop.limit(), () -> subject.write(fleet, key, limit, format))
+                    .orElseThrow(() -> ErrorCode.NOT_FOUND.refusal(
+                            "there is no " + subject.kind().name() + " " + key));
+            context.contentType(format.contentType()).result(answer);
+        }
+        return "explained";
+    }
+}

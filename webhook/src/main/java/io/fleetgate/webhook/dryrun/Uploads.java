@@ -1,0 +1,45 @@
+package io.fleetgate.webhook.dryrun;
+
+import io.fleetgate.webhook.http.ArrivingBody;
+import io.fleetgate.webhook.http.Body;
+import io.fleetgate.webhook.http.BodyReader;
+import io.fleetgate.webhook.http.Deadlines;
+import io.fleetgate.webhook.http.ErrorCode;
+import io.javalin.http.Context;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.zip.GZIPInputStream;
+
+/**
+ * Reads the documents of a request. The reader's limit holds before gzip is undone, and after.
+ *
+ * @param limit the longest time for them to arrive
+ */
+public record Uploads(BodyReader bodies, Deadlines deadlines, Duration limit) {
+    /** No text begins as gzip does, so that nobody has to say {@code Content-Encoding}. */
+    Body read(Context context) throws IOException {
+        if (!Objects.requireNonNullElse(context.header("Content-Encoding"), "identity")
+                .matches("(?i)identity|(x-)?gzip")) {
+            throw ErrorCode.UNSUPPORTED_MEDIA_TYPE.refusal("Content-Encoding must be gzip, or left out");
+        }
+        try (ArrivingBody arriving = new ArrivingBody(context.bodyInputStream(), deadlines, limit)) {
+            Body sent = bodies.read(arriving, context.contentLength());
+            return sent.length() > 1 && sent.buffer()[0] == 0x1f && sent.buffer()[1] == (byte) 0x8b
+                    ? inflated(sent)
+                    : sent;
+        }
+    }
+
+    private Body inflated(Body sent) {
+        try (sent;
+                InputStream gzip = new GZIPInputStream(new ByteArrayInputStream(sent.buffer(), 0, sent.length()))) {
+            return bodies.read(gzip, -1);
+        } catch (IOException | StackOverflowError e) { // the JDK recurses for each member that is empty
+            throw ErrorCode.MALFORMED_BODY.refusal(
+                    "the body begins as gzip, but is damaged or cut short; send it again");
+        }
+    }
+}

@@ -1,0 +1,5 @@
+apiVersion: openbao.org/v1alpha1
+kind: OpenBaoRestore
+metadata: {name: back, namespace: shop}
+spec:
+  tokenSecretRef: {name: token}

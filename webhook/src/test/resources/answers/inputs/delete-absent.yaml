@@ -1,0 +1,2 @@
+# ?delete=Target/fleet/nowhere
+---

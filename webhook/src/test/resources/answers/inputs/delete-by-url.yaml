@@ -1,0 +1,2 @@
+# ?delete=Profile/fleet/kyverno-next
+---

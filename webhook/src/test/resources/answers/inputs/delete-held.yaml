@@ -1,0 +1,2 @@
+# ?delete=release/fleet/vector
+---

@@ -1,0 +1,5 @@
+apiVersion: openbao.org/v1alpha1
+kind: OpenBaoTenant
+metadata: {name: grab, namespace: shop}
+spec:
+  targetNamespace: bank

@@ -1,0 +1,9 @@
+# ?file=fleet/my%20release.yaml
+---
+apiVersion: solar.opendefense.cloud/v1alpha1
+kind: Release
+metadata: {name: kyverno-v2, namespace: fleet}
+spec:
+  componentVersionRef: {name: kyverno-2-0-0, namespace: catalog}
+  uniqueName: other
+  priority: 2

@@ -1,0 +1,2 @@
+# ?delete=Ingress/shop/api
+---

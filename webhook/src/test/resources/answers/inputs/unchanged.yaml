@@ -1,0 +1,7 @@
+apiVersion: solar.opendefense.cloud/v1alpha1
+kind: Release
+metadata: {name: kyverno-v1, namespace: fleet}
+spec:
+  componentVersionRef: {name: kyverno-1-0-0, namespace: catalog}
+  uniqueName: kyverno
+  priority: 1

@@ -1,0 +1,6 @@
+apiVersion: solar.opendefense.cloud/v1alpha1
+kind: Release
+metadata: {name: octal, namespace: fleet}
+spec:
+  componentVersionRef: {name: vector-0-42-0, namespace: catalog}
+  priority: 010
