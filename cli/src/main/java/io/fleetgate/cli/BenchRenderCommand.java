@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench-render",
         description = "Measures how long configs take to render from given objects.",
+        footer = "%nExample:%n  fleetgate bench-render edge.yaml --with cluster/ --iterations 100",
         sortOptions = false,
         abbreviateSynopsis = true)
 final class BenchRenderCommand implements Callable<Integer> {
@@ -47,7 +48,7 @@ final class BenchRenderCommand implements Callable<Integer> {
             throw new UsageException("--iterations=" + iterations + " must be at least 1");
         }
         Remarks remarks = new Remarks(console);
-        Configs given = Configs.read(options, console.in());
+        Configs given = Configs.read(options, console.inUntil(options.deadline()));
         OfflineCheck check = new OfflineCheck(options.policy(), options.deadline(), OfflineProxy.NONE, given.apis());
         List<ExitCode> codes = new ArrayList<>();
         codes.add(remarks.say(given.allFindings(check)));

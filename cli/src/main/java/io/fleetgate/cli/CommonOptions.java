@@ -1,7 +1,8 @@
 package io.fleetgate.cli;
 
 import io.fleetgate.cli.config.Deadline;
-import io.fleetgate.process.Checked;
+import io.fleetgate.cli.fleet.Decisions;
+import io.fleetgate.cluster.config.ScopeSettings;
 import io.fleetgate.scope.ScopePolicy;
 import io.fleetgate.text.DnsLabel;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 /** What every subcommand takes. */
 final class CommonOptions {
-    private final ScopeOptions scope = new ScopeOptions();
+    private final SettingOptions scope = new SettingOptions(ScopeSettings.ALL);
 
     @Parameters(
             paramLabel = "FILE",
@@ -90,11 +91,8 @@ final class CommonOptions {
         return Deadline.in(Duration.ofSeconds(timeout));
     }
 
-    /** @throws UsageException with everything that is wrong with it */
+    /** @throws io.fleetgate.dryrun.RefusedException with everything that is wrong with it */
     ScopePolicy policy() {
-        return switch (scope.policy()) {
-            case Checked.Valid<ScopePolicy>(ScopePolicy policy) -> policy;
-            case Checked.Invalid<ScopePolicy>(List<String> problems) -> throw new UsageException(problems);
-        };
+        return Decisions.of(scope.given()).scope();
     }
 }

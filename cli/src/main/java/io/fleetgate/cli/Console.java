@@ -1,7 +1,53 @@
 package io.fleetgate.cli;
 
+import io.fleetgate.cli.config.Deadline;
+import io.fleetgate.store.UndecidableException;
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
-/** The three streams of a process. */
-record Console(InputStream in, PrintStream out, PrintStream err) {}
+/**
+ * The three streams of a process.
+ *
+ * @param isTerminal whether somebody looks at standard error
+ */
+record Console(InputStream in, PrintStream out, PrintStream err, boolean isTerminal) {
+    /** Of a process in a pipe. */
+    Console(InputStream in, PrintStream out, PrintStream err) {
+        this(in, out, err, false);
+    }
+
+    /** Java can only tell whether input and output both are a terminal; the launcher knows better. */
+    static Console ofProcess() {
+        return new Console(
+                System.in,
+                new PrintStream(System.out, true, StandardCharsets.UTF_8),
+                System.err,
+                Boolean.getBoolean("fleetgate.terminal"));
+    }
+
+    /** Standard input for who reads it whole, by {@code readNBytes}: a pipe that never ends must not outlast {@code --timeout}. */
+    InputStream inUntil(Deadline deadline) {
+        return new FilterInputStream(in) {
+            @Override
+            public byte[] readNBytes(int most) throws IOException {
+                FutureTask<byte[]> reading = new FutureTask<>(() -> in.readNBytes(most));
+                Thread.ofPlatform().daemon().start(reading);
+                try {
+                    return reading.get(deadline.left().toMillis(), TimeUnit.MILLISECONDS);
+                } catch (ExecutionException e) {
+                    throw new IOException("standard input", e);
+                } catch (TimeoutException | InterruptedException e) {
+                    throw UndecidableException.notAnswered(
+                            "standard input has not ended in time; --timeout gives more");
+                }
+            }
+        };
+    }
+}

@@ -4,20 +4,17 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.cli.doctor.Ailment;
 import io.fleetgate.cli.doctor.Diagnosis;
 import io.fleetgate.cli.doctor.Doctor;
-import io.fleetgate.cluster.ClusterClient;
-import io.fleetgate.text.DnsLabel;
 import io.fleetgate.text.PrintableText;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What is wrong with an installation, and what mends it. */
@@ -32,17 +29,8 @@ final class DoctorCommand implements Callable<Integer> {
 
     private final Console console;
 
-    @Option(
-            names = "--kubeconfig",
-            paramLabel = "FILE",
-            description = "How to reach the cluster; without it as kubectl does.")
-    private Optional<Path> kubeconfig = Optional.empty();
-
-    @Option(
-            names = {"-n", "--namespace"},
-            paramLabel = "NAME",
-            description = "Where Fleetgate is installed. Default: fleetgate-system.")
-    private String namespace = "fleetgate-system";
+    @Mixin
+    private ClusterOptions cluster = new ClusterOptions();
 
     @Option(
             names = "--stuck-after",
@@ -56,15 +44,14 @@ final class DoctorCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (!DnsLabel.isValid(namespace)) {
-            throw new UsageException("--namespace=" + namespace + " cannot be a namespace");
+        List<Diagnosis> diagnoses;
+        try (KubernetesClient client = cluster.client();
+                Progress _ = new Progress(console, "examining")) {
+            diagnoses = Doctor.examine(client, cluster.namespace(), Duration.ofSeconds(stuckAfter), Instant.now());
         }
-        try (KubernetesClient client = ClusterClient.create(kubeconfig)) {
-            List<ExitCode> codes = new ArrayList<>();
-            Doctor.examine(client, namespace, Duration.ofSeconds(stuckAfter), Instant.now())
-                    .forEach(diagnosis -> codes.add(print(diagnosis)));
-            return ExitCode.worst(codes).number();
-        }
+        List<ExitCode> codes = new ArrayList<>();
+        diagnoses.forEach(diagnosis -> codes.add(print(diagnosis)));
+        return ExitCode.worst(codes).number();
     }
 
     private ExitCode print(Diagnosis diagnosis) {

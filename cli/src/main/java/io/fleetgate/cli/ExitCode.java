@@ -12,7 +12,11 @@ enum ExitCode {
     /** The command line is wrong, or names what cannot be read. */
     USAGE(2),
     /** Nothing was found to be wrong, and not everything that was to be looked at was. */
-    UNDECIDED(3);
+    UNDECIDED(3),
+    /** Only where it was asked for: a plan changes something. */
+    CHANGED(4),
+    /** Only where it was asked for: a plan has warnings. */
+    WARNED(5);
 
     private final int number;
 

@@ -2,17 +2,24 @@ package io.fleetgate.cli;
 
 import io.fleetgate.cli.input.InputException;
 import io.fleetgate.cluster.KubeconfigException;
+import io.fleetgate.dryrun.RefusedException;
+import io.fleetgate.store.UndecidableException;
+import io.fleetgate.text.PrintableText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
 
 /** The command line {@code fleetgate SUBCOMMAND}. */
-@Command(name = "fleetgate", description = "Says offline what admission and dry-run say in a cluster.")
+@Command(
+        name = "fleetgate",
+        description = "Says what a change does to a fleet, before it is stored.",
+        footer = "%nExit codes: 0 ok, 1 denied, 2 usage, 3 could not decide. SUBCOMMAND --help has examples.")
 public final class Main {
     /** Exit code of a run that met a bug of ours. */
     private static final int BUG = 70;
@@ -22,18 +29,24 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
-        System.exit(run(new Console(System.in, System.out, System.err), arguments));
+        System.exit(run(Console.ofProcess(), arguments));
     }
 
     /** Runs a subcommand; the exit code is that of {@link ExitCode}. */
     static int run(Console console, String... arguments) {
         CommandLine commandLine = new CommandLine(new Main())
+                .addSubcommand(new PlanCommand(console))
+                .addSubcommand(new ExplainCommand(console))
+                .addSubcommand(new BundleCommand(console))
                 .addSubcommand(new ValidateCommand(console))
                 .addSubcommand(new RenderCommand(console))
                 .addSubcommand(new BenchRenderCommand(console))
                 .addSubcommand(new DoctorCommand(console));
         commandLine.getSubcommands().values().forEach(subcommand -> HelpOption.addTo(subcommand.getCommandSpec()));
         HelpOption.addTo(commandLine.getCommandSpec());
+        commandLine
+                .addSubcommand("completion", new AutoComplete.GenerateCompletion())
+                .setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setUsageHelpWidth(HELP_WIDTH);
         commandLine.setOut(new PrintWriter(console.out(), true, StandardCharsets.UTF_8));
         commandLine.setErr(new PrintWriter(console.err(), true, StandardCharsets.UTF_8));
@@ -64,6 +77,12 @@ public final class Main {
             case UsageException wrong -> said(console, wrong.getMessage(), ExitCode.USAGE);
             case InputException unreadable -> said(console, unreadable.getMessage(), ExitCode.USAGE);
             case KubeconfigException unusable -> said(console, unusable.getMessage(), ExitCode.USAGE);
+            case RefusedException refused ->
+                said(
+                        console,
+                        refused.getMessage(),
+                        refused.part() == RefusedException.Part.OPTIONS ? ExitCode.USAGE : ExitCode.DENIED);
+            case UndecidableException undecided -> said(console, undecided.getMessage(), ExitCode.UNDECIDED);
             case IOException unanswered -> said(console, unanswered.getMessage(), ExitCode.UNDECIDED);
             default -> {
                 exception.printStackTrace(console.err());
@@ -73,7 +92,9 @@ public final class Main {
     }
 
     private static int said(Console console, @Nullable String message, ExitCode code) {
-        String.valueOf(message).lines().forEach(line -> console.err().println("fleetgate: " + line));
+        String.valueOf(message)
+                .lines()
+                .forEach(line -> console.err().println("fleetgate: " + PrintableText.onOneLine(line)));
         return code.number();
     }
 }

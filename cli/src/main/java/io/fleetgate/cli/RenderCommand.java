@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "render",
         description = "Prints what configs render from given objects.",
+        footer = "%nExample:%n  fleetgate render edge.yaml --with cluster/",
         sortOptions = false,
         abbreviateSynopsis = true)
 final class RenderCommand implements Callable<Integer> {
@@ -40,7 +41,7 @@ final class RenderCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Remarks remarks = new Remarks(console);
-        Configs given = Configs.read(options, console.in());
+        Configs given = Configs.read(options, console.inUntil(options.deadline()));
         OfflineCheck check = new OfflineCheck(options.policy(), options.deadline(), OfflineProxy.NONE, given.apis());
         requireEntries(given);
         List<ExitCode> codes = new ArrayList<>();

@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "validate",
         description = "Checks configs as admission does, and runs their tests.",
+        footer = "%nExample:%n  fleetgate validate edge.yaml --with cluster/ --junit report.xml",
         sortOptions = false,
         abbreviateSynopsis = true)
 final class ValidateCommand implements Callable<Integer> {
@@ -52,7 +53,7 @@ final class ValidateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws XMLStreamException {
         Deadline deadline = options.deadline();
-        Configs given = Configs.read(options, console.in());
+        Configs given = Configs.read(options, console.inUntil(options.deadline()));
         OfflineCheck check = new OfflineCheck(options.policy(), deadline, proxy.proxy(deadline), given.apis());
         List<ConfigReport> reports = new ArrayList<>();
         for (ConfigFile config : given.configs()) {

@@ -4,6 +4,7 @@ import io.fleetgate.cli.config.ConfigReport;
 import io.fleetgate.cli.input.Finding;
 import io.fleetgate.templating.test.Outcome;
 import io.fleetgate.templating.test.TestResult;
+import io.fleetgate.text.XmlText;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
@@ -14,7 +15,6 @@ import javax.xml.stream.XMLStreamWriter;
 
 /** What is said of configs, as the XML in which JUnit reports: a suite for each config, and one for what could not be read. */
 public final class JunitReport {
-    private static final String INVALID_IN_XML = "[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]";
 
     private final XMLStreamWriter xml;
 
@@ -83,7 +83,7 @@ public final class JunitReport {
                 xml.writeStartElement("failure");
                 attribute("type", outcome.wireName());
                 attribute("message", message.lines().findFirst().orElse(""));
-                xml.writeCharacters(valid(message));
+                xml.writeCharacters(XmlText.valid(message));
                 xml.writeEndElement();
             }
         }
@@ -101,11 +101,6 @@ public final class JunitReport {
     }
 
     private void attribute(String name, String value) throws XMLStreamException {
-        xml.writeAttribute(name, valid(value));
-    }
-
-    /** What is rendered may hold anything; XML may not. */
-    private static String valid(String text) {
-        return text.replaceAll(INVALID_IN_XML, "\uFFFD");
+        xml.writeAttribute(name, XmlText.valid(value));
     }
 }

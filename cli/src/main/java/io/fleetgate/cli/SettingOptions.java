@@ -1,39 +1,40 @@
 package io.fleetgate.cli;
 
-import io.fleetgate.cluster.config.ScopeSettings;
-import io.fleetgate.process.Checked;
 import io.fleetgate.process.Setting;
-import io.fleetgate.process.SettingValues;
-import io.fleetgate.scope.ScopePolicy;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.ISetter;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** How far configs reach, said as webhook and operator are told, so that all of them say the same. */
-final class ScopeOptions {
+/** Settings, said as webhook and operator are told, so that all of them say the same. */
+final class SettingOptions {
     private final Map<String, String> values = new HashMap<>();
+    private final List<Setting> settings;
+
+    SettingOptions(List<Setting> settings) {
+        this.settings = settings;
+    }
 
     /** Lets a subcommand take them. */
     void addTo(CommandSpec subcommand) {
-        ScopeSettings.ALL.forEach(setting -> subcommand.addOption(option(setting)));
+        settings.forEach(setting -> subcommand.addOption(option(setting)));
     }
 
-    /** What was given, or every reason why it cannot be. */
-    Checked<ScopePolicy> policy() {
-        SettingValues given = new SettingValues(values);
-        ScopePolicy policy = ScopeSettings.policyOutsideOfACluster(given);
-        return given.check(() -> policy);
+    /** Those that the command line has, by name. */
+    Map<String, String> given() {
+        return values;
     }
 
     private OptionSpec option(Setting setting) {
         String byDefault = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
         return OptionSpec.builder("--" + setting.name())
+                .order(Integer.MAX_VALUE)
                 .type(String.class)
                 .paramLabel(setting.valueName())
                 .description(setting.description().replace("%", "%%") + byDefault)
-                .defaultValue(setting.defaultValue())
+                .hasInitialValue(false)
                 .setter(new ISetter() {
                     @Override
                     public <T> T set(T value) {

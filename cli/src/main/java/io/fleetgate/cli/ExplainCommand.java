@@ -1,0 +1,63 @@
+package io.fleetgate.cli;
+
+import io.fleetgate.dryrun.Explained;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.report.PlanFormat;
+import io.fleetgate.text.DnsLabel;
+import io.fleetgate.text.DnsSubdomain;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Why a target runs what it runs, or where a Profile or Release arrives. */
+@Command(
+        name = "explain",
+        description = "Says what a target runs and why, or where a profile or release arrives.",
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        footer = "%nExample:%n  fleetgate explain target fleet/edge-berlin --with fleet/")
+final class ExplainCommand implements Callable<Integer> {
+    private final Console console;
+
+    @Parameters(index = "0", paramLabel = "KIND", description = "One of ${COMPLETION-CANDIDATES}.")
+    private Explained subject = Explained.TARGET;
+
+    @Parameters(index = "1", paramLabel = "NAMESPACE/NAME", description = "Which.")
+    private String name = "";
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "text|json",
+            description = "Default: text.")
+    private PlanFormat format = PlanFormat.TEXT;
+
+    @Mixin
+    private FleetOptions fleet = new FleetOptions();
+
+    ExplainCommand(Console console) {
+        this.console = console;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        String[] parts = name.split("/", -1);
+        if (parts.length != 2 || !DnsLabel.isValid(parts[0]) || !DnsSubdomain.isValid(parts[1])) {
+            throw new UsageException(name + " must be NAMESPACE/NAME");
+        }
+        if (!Explained.FORMATS.contains(format)) {
+            throw new UsageException("--output must be text or json");
+        }
+        Optional<byte[]> explanation;
+        try (Progress _ = new Progress(console, "explaining")) {
+            explanation = fleet.open(fleet.deadline()).explain(subject, new ObjectKey(parts[0], parts[1]), format);
+        }
+        console.out()
+                .writeBytes(explanation.orElseThrow(
+                        () -> new UsageException("there is no " + subject.kind().name() + " " + name)));
+        return ExitCode.OK.number();
+    }
+}

@@ -1,0 +1,163 @@
+package io.fleetgate.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.certs.CaBundle;
+import io.fleetgate.cli.config.Deadline;
+import io.fleetgate.cli.fleet.Bundle;
+import io.fleetgate.cli.fleet.Decisions;
+import io.fleetgate.cli.fleet.Fleet;
+import io.fleetgate.cli.fleet.GivenFleet;
+import io.fleetgate.cli.fleet.ServedFleet;
+import io.fleetgate.cli.input.Finding;
+import io.fleetgate.cli.input.InputReader;
+import io.fleetgate.cli.input.InputSet;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.cluster.live.ServedKind;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.object.ObjectKey;
+import io.fleetgate.registration.RegistrationDocument;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Where the fleet is. */
+final class FleetOptions {
+    private final SettingOptions settings = new SettingOptions(Decisions.SETTINGS);
+
+    @Option(names = "--server", paramLabel = "URL", description = "The dry-run service. Default: FLEETGATE_SERVER.")
+    private Optional<URI> server = Optional.empty();
+
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "Holds the bearer token. Default: that in FLEETGATE_TOKEN.")
+    private Optional<Path> tokenFile = Optional.empty();
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "The CA of the server, unless this machine trusts it.")
+    private Optional<Path> caFile = Optional.empty();
+
+    @Option(
+            names = "--kubeconfig",
+            paramLabel = "FILE",
+            description = "Gives the token, and the CA where its user may get the registration.")
+    private Optional<Path> kubeconfig = Optional.empty();
+
+    @Option(
+            names = "--with",
+            paramLabel = "DIR",
+            description =
+                    "Instead of a server: all that the cluster is taken to hold, as a folder, a file or a bundle; may be given several times.")
+    private List<Path> objects = new ArrayList<>();
+
+    @Option(names = "--rules", paramLabel = "FILE", description = "Without a server: the modes of rules.")
+    private Optional<Path> rules = Optional.empty();
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", description = "When to give up. Default: 60.")
+    private int timeout = 60;
+
+    @Spec(Spec.Target.MIXEE)
+    void setSubcommand(CommandSpec subcommand) {
+        settings.addTo(subcommand);
+    }
+
+    Deadline deadline() {
+        return Deadline.in(Duration.ofSeconds(timeout));
+    }
+
+    /** @throws UsageException where the options name none, or two */
+    Fleet open(Deadline deadline) {
+        if (objects.isEmpty()) {
+            return served(deadline);
+        }
+        if (Stream.of(server, tokenFile, caFile, kubeconfig).anyMatch(Optional::isPresent)
+                || objects.contains(InputReader.STANDARD_INPUT)) {
+            throw new UsageException(
+                    "--with names files instead of a server; give neither - nor the options of a server beside it");
+        }
+        InputSet read = new InputReader(InputStream.nullInputStream(), "default").read(objects);
+        if (!read.findings().isEmpty()) {
+            throw new UsageException(
+                    read.findings().stream().map(Finding::sentence).toList());
+        }
+        List<ObjectNode> documents =
+                read.documents().stream().map(each -> each.document().json()).toList();
+        Map<String, String> chosen = Bundle.settingsIn(documents);
+        chosen.putAll(settings.given());
+        rules.ifPresent(file -> chosen.put(Decisions.RULES, text(file)));
+        return new GivenFleet(documents, Decisions.of(chosen), deadline);
+    }
+
+    private Fleet served(Deadline deadline) {
+        String url = server.map(URI::toString).orElse(System.getenv().getOrDefault("FLEETGATE_SERVER", ""));
+        if (!url.matches("https://([a-zA-Z0-9][-.a-zA-Z0-9]*|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[-.\\w/]*)?")) {
+            throw new UsageException("say where the fleet is: --server=https://HOST[:PORT], or --with=DIR");
+        }
+        if (rules.isPresent() || !settings.given().isEmpty()) {
+            throw new UsageException("a server has rules and settings of its own; give them only beside --with");
+        }
+        HttpClient.Builder client = HttpClient.newBuilder();
+        caFile.map(file -> CaBundle.read(text(file)))
+                .or(() -> kubeconfig.flatMap(_ -> registeredCa()))
+                .ifPresent(trusted -> client.sslContext(trusted.clientContext()));
+        return new ServedFleet(client.build(), URI.create(url), token(), deadline);
+    }
+
+    /** That of a cluster is sent to nobody unless its kubeconfig is named. */
+    private String token() {
+        String token = tokenFile
+                .map(FleetOptions::text)
+                .or(() -> kubeconfig.map(_ -> tokenOfKubeconfig()))
+                .orElse(System.getenv().getOrDefault("FLEETGATE_TOKEN", ""))
+                .strip();
+        if (!token.matches("[!-~]*")) {
+            throw new UsageException("the token has spaces or several lines; give it alone");
+        }
+        return token;
+    }
+
+    private String tokenOfKubeconfig() {
+        try (KubernetesClient client = ClusterClient.create(kubeconfig)) {
+            return Optional.ofNullable(client.getConfiguration().getAutoOAuthToken())
+                    .orElseThrow(
+                            () -> new UsageException(
+                                    "the kubeconfig has no token, and a certificate cannot be passed on; give --token-file with what `kubectl create token` prints"));
+        }
+    }
+
+    private Optional<CaBundle> registeredCa() {
+        try (KubernetesClient client = ClusterClient.create(kubeconfig)) {
+            JsonNode registration = new ApiServer(client)
+                    .read(ServedKind.ofCluster(RegistrationDocument.KIND)
+                            .path(new ObjectKey("", RegistrationDocument.INSTALLED)));
+            return Optional.of(CaBundle.ofField(
+                    registration.at("/webhooks/0/clientConfig/caBundle").asText()));
+        } catch (IOException mayNot) {
+            return Optional.empty();
+        }
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UsageException(file + " does not exist, or cannot be read as text");
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package io.fleetgate.cli.fleet;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.cluster.discovery.Discovery;
+import io.fleetgate.cluster.live.ServedKind;
+import io.fleetgate.cluster.read.ApiServer;
+import io.fleetgate.cluster.read.Pages;
+import io.fleetgate.cluster.watch.StoredTree;
+import io.fleetgate.dryrun.RefusedException;
+import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.Kind;
+import io.fleetgate.object.ObjectId;
+import io.fleetgate.plan.PlannedKinds;
+import io.fleetgate.process.Setting;
+import io.fleetgate.redaction.SecretReads;
+import io.fleetgate.resource.watch.GroupVersionResource;
+import io.fleetgate.resource.watch.Watch;
+import io.fleetgate.scope.BuiltInKinds;
+import io.fleetgate.scope.ScopePolicy;
+import io.fleetgate.templating.judgement.Standing;
+import io.fleetgate.tenancy.Tenancy;
+import io.fleetgate.tenancy.TenancyKinds;
+import io.fleetgate.tenancy.boundary.Piece;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** All of a cluster that plans depend on. What cannot be read ends the capture: offline it would count as absent. */
+public final class Bundle {
+    private static final String SETTINGS_KIND = "BundleSettings";
+    private static final GroupVersionResource NAMESPACES = new GroupVersionResource("", "v1", "namespaces");
+
+    private final ApiServer server;
+    private final Consumer<String> progress;
+    private final Map<ObjectId, ObjectNode> objects = new TreeMap<>();
+
+    /** Nothing yet; {@code progress} is told what is read. */
+    public Bundle(ApiServer server, Consumer<String> progress) {
+        this.server = server;
+        this.progress = progress;
+    }
+
+    /** The settings that a bundle among some objects was captured under. */
+    public static Map<String, String> settingsIn(List<ObjectNode> objects) {
+        Map<String, String> settings = new HashMap<>();
+        objects.stream()
+                .filter(object -> object.path("kind").asText().equals(SETTINGS_KIND))
+                .forEach(object ->
+                        object.path("data").forEachEntry((name, value) -> settings.put(name, value.asText())));
+        return settings;
+    }
+
+    /**
+     * The settings, and then the objects in order, without what Secrets hold.
+     *
+     * @param namespace of the installation
+     */
+    public List<ObjectNode> capture(String namespace) throws IOException {
+        Map<String, String> settings = settings(namespace);
+        Decisions decisions = Decisions.of(settings);
+        for (Kind<?> kind : PlannedKinds.FLEET) {
+            list(ServedKind.namespaced(kind).resource(), "", "");
+        }
+        for (Watch watch : watches(decisions.scope())) {
+            add(watch);
+        }
+        if (decisions.rules().tenantPolicy().tenancy() instanceof Tenancy.Multi) {
+            addTenants();
+        }
+        ObjectNode first = JsonNodeFactory.instance
+                .objectNode()
+                .put("apiVersion", "fleetgate.io/v1")
+                .put("kind", SETTINGS_KIND);
+        first.putObject("metadata").put("name", "fleetgate");
+        settings.forEach(first.putObject("data")::put);
+        return Stream.concat(Stream.of(first), SecretReads.withoutSecrets(objects.values()).stream())
+                .toList();
+    }
+
+    private Map<String, String> settings(String namespace) throws IOException {
+        JsonNode webhook = server.find("apis/apps/v1/namespaces/" + namespace + "/deployments/fleetgate-webhook");
+        if (webhook.isMissingNode()) {
+            throw RefusedException.options("there is no Deployment fleetgate-webhook in " + namespace
+                    + " to take the settings from; give --namespace");
+        }
+        Map<String, String> settings = new TreeMap<>(Map.of(Decisions.NAMESPACE, namespace));
+        for (Setting setting : Decisions.SETTINGS) {
+            String option = "--" + setting.name() + "=";
+            webhook.at("/spec/template/spec/containers/0/args")
+                    .valueStream()
+                    .map(JsonNode::asText)
+                    .filter(argument -> argument.startsWith(option))
+                    .forEach(argument -> settings.put(setting.name(), argument.substring(option.length())));
+        }
+        server.find("api/v1/namespaces/" + namespace + "/configmaps/fleetgate-rules")
+                .path("data")
+                .optional(Decisions.RULES)
+                .ifPresent(rules -> settings.put(Decisions.RULES, rules.asText()));
+        return settings;
+    }
+
+    private List<Watch> watches(ScopePolicy scope) {
+        return objects.entrySet().stream()
+                .filter(each -> each.getKey().kind().equals(HapticKinds.TEMPLATE_CONFIG))
+                .map(each -> Standing.of(FleetObject.read(HapticKinds.TEMPLATE_CONFIG, each.getValue()), scope))
+                .flatMap(standing -> standing instanceof Standing.Judges judges
+                        ? judges.config().watches().entries().stream()
+                        : Stream.empty())
+                .filter(watch -> !watch.selectsNothing())
+                .distinct()
+                .toList();
+    }
+
+    private void add(Watch watch) throws IOException {
+        GroupVersionResource resource = watch.resource();
+        for (String namespace : watch.namespaces().orElse(Set.of(""))) {
+            list(
+                    resource,
+                    namespace,
+                    "?labelSelector=" + URLEncoder.encode(watch.labels().toString(), StandardCharsets.UTF_8));
+        }
+        if (watch.needsNamespaces()) {
+            list(NAMESPACES, "", "");
+        }
+        if (!BuiltInKinds.hasGroup(resource.group())
+                && server.find("apis/apiextensions.k8s.io/v1/customresourcedefinitions/" + resource.resource() + "."
+                                + resource.group())
+                        instanceof ObjectNode definition) {
+            keep(definition);
+        }
+    }
+
+    private void addTenants() throws IOException {
+        list(NAMESPACES, "", "");
+        for (Kind<?> kind : OpenBaoKinds.ALL) {
+            list(ServedKind.namespaced(kind).resource(), "", "");
+        }
+        for (Piece piece : Piece.values()) {
+            list(
+                    ServedKind.namespaced(piece.kind()).resource(),
+                    "",
+                    "?fieldSelector=metadata.name%3D" + piece.in("").key().name());
+        }
+    }
+
+    private void list(GroupVersionResource resource, String namespace, String query) throws IOException {
+        progress.accept("reading " + resource);
+        String path = Discovery.path(resource.apiVersion()) + (namespace.isEmpty() ? "" : "/namespaces/" + namespace)
+                + "/" + resource.resource();
+        try {
+            new Pages(server).forEach(path + query, this::keep);
+        } catch (IOException e) {
+            throw new IOException(resource + " cannot be listed, and nothing was captured: " + e.getMessage(), e);
+        }
+    }
+
+    /** Who manages fields counts for our kinds only; templates never see it. */
+    private void keep(ObjectNode object) {
+        Kind<?> kind = PlannedKinds.CATALOG.kindOf(object);
+        StoredTree.removeLastApplied(object.withObject("metadata"));
+        if (!kind.isKnown() && !TenancyKinds.OF_BOUNDARIES.contains(kind)) {
+            object.withObject("metadata").remove("managedFields");
+        }
+        objects.put(new ObjectId(kind, Watch.key(object)), object);
+    }
+}

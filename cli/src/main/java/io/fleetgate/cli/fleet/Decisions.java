@@ -1,0 +1,65 @@
+package io.fleetgate.cli.fleet;
+
+import io.fleetgate.admission.AdmissionRules;
+import io.fleetgate.cluster.config.FleetSettings;
+import io.fleetgate.cluster.config.ScopeSettings;
+import io.fleetgate.cluster.config.TenancySettings;
+import io.fleetgate.dryrun.RefusedException;
+import io.fleetgate.policy.RulePolicy;
+import io.fleetgate.policy.RulesText;
+import io.fleetgate.process.Checked;
+import io.fleetgate.process.Setting;
+import io.fleetgate.process.SettingValues;
+import io.fleetgate.rollout.RolloutPolicy;
+import io.fleetgate.scope.ScopePolicy;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The settings of an installation that decisions depend on. */
+public record Decisions(AdmissionRules rules, RolloutPolicy rollout, ScopePolicy scope) {
+    /** As the processes have them. */
+    public static final List<Setting> SETTINGS = Stream.of(
+                    List.of(FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
+                    ScopeSettings.ALL,
+                    TenancySettings.ALL)
+            .flatMap(List::stream)
+            .toList();
+
+    /** Beside those: the text with the modes of rules. */
+    public static final String RULES = "rules.yaml";
+
+    /** And where the installation is. */
+    static final String NAMESPACE = "namespace";
+
+    /**
+     * Of settings by their names; the others have their defaults.
+     *
+     * @throws RefusedException with all that is wrong
+     */
+    public static Decisions of(Map<String, String> given) {
+        SettingValues values = new SettingValues(SETTINGS.stream()
+                .collect(Collectors.toMap(
+                        Setting::name, setting -> given.getOrDefault(setting.name(), setting.defaultValue()))));
+        ScopePolicy scope = ScopeSettings.policyOutsideOfACluster(values);
+        Decisions decisions = new Decisions(
+                new AdmissionRules(rules(given.getOrDefault(RULES, "rules: {}")))
+                        .with(TenancySettings.policy(values, scope, given.getOrDefault(NAMESPACE, "fleetgate-system"))),
+                FleetSettings.rollout(values),
+                scope);
+        if (values.check(() -> decisions) instanceof Checked.Invalid<Decisions>(List<String> problems)) {
+            throw RefusedException.options(String.join("\n", problems));
+        }
+        return decisions;
+    }
+
+    private static RulePolicy rules(String text) {
+        return switch (RulesText.read(text.getBytes(StandardCharsets.UTF_8))) {
+            case RulesText.Valid(RulePolicy policy) -> policy;
+            case RulesText.Invalid(List<String> problems) ->
+                throw RefusedException.options("the rules cannot be used:\n" + String.join("\n", problems));
+        };
+    }
+}
