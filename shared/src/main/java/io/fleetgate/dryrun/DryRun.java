@@ -6,7 +6,6 @@ import io.fleetgate.document.DocumentStream;
 import io.fleetgate.document.Documents;
 import io.fleetgate.document.Limits;
 import io.fleetgate.object.FleetObject;
-import io.fleetgate.plan.ObjectPlan;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.PlanProblem;
 import io.fleetgate.plan.Proposal;
@@ -44,16 +43,14 @@ public record DryRun(VisiblePlanner planner, Function<Document, Proposal> review
         Plan plan = planner.plan(
                         whole, options.says(DryRunOption.TARGETS, "all") ? TargetScope.ALL : TargetScope.CHANGED)
                 .with(options.says(DryRunOption.FORCE, "true") ? List.of() : conflicts);
-        boolean isBrief = options.says(DryRunOption.OBJECTS, "change");
-        return new Plan(
+        Plan located = new Plan(
                 plan.problems().stream().map(sources::locate).toList(),
                 plan.targets(),
-                plan.objects().stream()
-                        .filter(object -> !isBrief || object.origin() == ObjectPlan.Origin.CHANGE)
-                        .toList(),
+                plan.objects(),
                 plan.rendered(),
                 plan.applied(),
                 plan.tenants());
+        return options.says(DryRunOption.OBJECTS, "change") ? located.withoutOperatorWrites() : located;
     }
 
     private List<Proposal> proposals(DocumentStream stream, SourceMap sources) {
@@ -92,7 +89,7 @@ public record DryRun(VisiblePlanner planner, Function<Document, Proposal> review
         return RefusedException.documents(mistakes.stream()
                 .limit(MOST_MISTAKES)
                 .map(mistake -> sources.place(mistake.document(), mistake.line()) + ": "
-                        + mistake.problem().sentence())
+                        + sources.renumbered(mistake.problem().sentence()))
                 .collect(Collectors.joining("\n", "", " (" + more + "nothing was judged)")));
     }
 }

@@ -6,6 +6,7 @@ import io.fleetgate.document.Limits;
 import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.object.PrintedSize;
 import io.fleetgate.object.TreeSize;
 import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.plan.Proposal;
@@ -30,12 +31,14 @@ final class Proposals {
     private static final String OPERATION = "fleetgate.io/operation";
     private static final String OPERATION_PATH = "metadata.annotations['" + OPERATION + "']";
 
+    private static final long MOST_PRINTED = 3L * Limits.DEFAULT.bytes();
     private static final KindScopes IN_NAMESPACES = (_, _) -> KindScope.NAMESPACED;
 
     private final String namespace;
     private final SourceMap sources;
     private final Allowance time;
     private long defaults;
+    private long printed;
     private final WatchedConfigs watched;
     private final List<Proposal> proposals = new ArrayList<>();
     private final Map<List<Object>, String> places = new HashMap<>();
@@ -136,6 +139,13 @@ final class Proposals {
         if (other != null) {
             throw RefusedException.documents(place + ": " + proposal.kind().name() + " " + proposal.key() + " is also "
                     + other + "; keep one of them (nothing was judged)");
+        }
+        printed += proposal instanceof Proposal.Apply apply
+                ? PrintedSize.of(apply.object().document())
+                : 0;
+        if (printed > MOST_PRINTED) {
+            throw RefusedException.documents(place + ": written out as YAML, the documents have more than "
+                    + MOST_PRINTED + " bytes; send fewer lines at a time");
         }
         proposals.add(proposal);
     }

@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 public final class SourceMap {
     private static final String OURS = "# fleetgate.io/file: ";
     private static final Pattern COMMENT = Pattern.compile("(" + OURS + "|# Source: )(.{1,1024})\r?");
+    private static final Pattern SECOND_LINE = Pattern.compile("(?<= on line )[0-9]{1,8}(?=;)");
     private static final int LONGEST_COMMENT = 4_200;
 
     /** By the line of the stream that is the first of the file. */
@@ -63,6 +64,11 @@ public final class SourceMap {
         return file.isEmpty()
                 ? (document == 0 ? "" : "document " + document + ", ") + "line " + line
                 : file + ":" + lineIn(line);
+    }
+
+    /** What the reader says, where it names a second line: that in its file too. */
+    String renumbered(String sentence) {
+        return SECOND_LINE.matcher(sentence).replaceAll(line -> String.valueOf(lineIn(Integer.parseInt(line.group()))));
     }
 
     private void read(String comment, int line) {

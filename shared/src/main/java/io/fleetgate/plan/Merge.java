@@ -13,6 +13,8 @@ import java.util.List;
 final class Merge {
     private static final List<String> KEPT_METADATA = List.of("uid", "creationTimestamp", "deletionTimestamp");
     private static final List<String> KEPT_UNLESS_GIVEN = List.of("ownerReferences", "finalizers");
+    private static final List<String> ABSENT_WHEN_EMPTY =
+            List.of("labels", "annotations", "ownerReferences", "finalizers");
     private static final List<String> NOT_STORED = List.of("managedFields", "resourceVersion", "selfLink");
 
     /** A copy of the object that kubectl apply keeps for itself and rewrites each time; no manifest holds it. */
@@ -38,6 +40,12 @@ final class Merge {
         KEPT_UNLESS_GIVEN.stream()
                 .filter(field -> !metadata.has(field))
                 .forEach(field -> keep(field, stored.document().path("metadata"), metadata));
+        JsonNode before = asStored(stored).path("metadata");
+        for (String field : ABSENT_WHEN_EMPTY) {
+            if (isNothing(metadata.path(field)) && isNothing(before.path(field))) {
+                keep(field, before, metadata);
+            }
+        }
         keep("status", stored.document(), document);
         boolean specDiffers = !stored.document().path("spec").equals(document.path("spec"));
         keep("generation", stored.document().path("metadata"), metadata);
@@ -78,6 +86,10 @@ final class Merge {
                 metadata.remove("annotations");
             }
         }
+    }
+
+    private static boolean isNothing(JsonNode value) {
+        return value.isNull() || (!value.isValueNode() && value.isEmpty());
     }
 
     private static void keep(String field, JsonNode from, ObjectNode to) {

@@ -76,6 +76,19 @@ public record Plan(
                 tenants);
     }
 
+    /** The same with only those objects that the documents write themselves. */
+    public Plan withoutOperatorWrites() {
+        return new Plan(
+                problems,
+                targets,
+                objects.stream()
+                        .filter(object -> object.origin() == ObjectPlan.Origin.CHANGE)
+                        .toList(),
+                rendered,
+                applied,
+                tenants);
+    }
+
     /** The same without what Secrets hold. */
     Plan redactedBy(Redaction redaction) {
         return new Plan(

@@ -20,6 +20,7 @@ import io.fleetgate.problem.Reason;
 import io.fleetgate.resource.ResourceChange;
 import io.fleetgate.resource.ResourceChanges;
 import io.fleetgate.resource.watch.GroupVersionResource;
+import io.fleetgate.resource.watch.Namespaces;
 import io.fleetgate.settlement.form.Settled;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Snapshot;
@@ -41,10 +42,14 @@ final class WatchedProposals {
     private final List<PlanProblem> problems = new ArrayList<>();
     private final List<ObjectNode> stored = new ArrayList<>();
     private final List<ObjectNode> given;
+    private final Namespaces namespaces;
 
     private WatchedProposals(WatchedConfigs watched, List<ObjectNode> given) {
         this.watched = watched;
         this.given = given;
+        this.namespaces = given.isEmpty()
+                ? watched.resources().namespaces()
+                : watched.resources().namespaces().with(given);
     }
 
     static WatchedProposals of(WatchedConfigs watched, List<Proposal> proposals) {
@@ -100,11 +105,7 @@ final class WatchedProposals {
                     .forEach(change -> configs.put(change.key(), change.after()));
         }
         SetPreview preview = new SetPreview(
-                watched,
-                new ResourceChanges(List.copyOf(changes.keySet())),
-                watched.resources().namespaces().with(given),
-                rendered.secrets(),
-                allowance);
+                watched, new ResourceChanges(List.copyOf(changes.keySet())), namespaces, rendered.secrets(), allowance);
         return configs.values().stream()
                 .flatMap(config -> preview.of(base.find(kind, config.key()).map(found -> found), config).stream())
                 .toList();
@@ -176,9 +177,7 @@ final class WatchedProposals {
     /** Where it is not known whether somebody selects it, nobody is told that nobody does. */
     private boolean isSelected(GroupVersionResource resource, ObjectNode object) {
         try {
-            return watched.watches(resource)
-                    .anyMatch(watch -> watch.selects(
-                            object, watched.resources().namespaces().with(given)));
+            return watched.watches(resource).anyMatch(watch -> watch.selects(object, namespaces));
         } catch (UndecidableException e) {
             return true;
         }

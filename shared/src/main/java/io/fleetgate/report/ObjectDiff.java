@@ -3,10 +3,12 @@ package io.fleetgate.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.object.PrintedSize;
 import io.fleetgate.plan.ObjectPlan;
 import io.fleetgate.store.Allowance;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A unified diff of one object's YAML, without what only the server writes. The status is shown where the operator writes it,
@@ -15,6 +17,7 @@ import java.util.Optional;
 final class ObjectDiff {
     private static final List<String> SERVER_FIELDS =
             List.of("uid", "generation", "creationTimestamp", "resourceVersion", "managedFields");
+    private static final long LARGEST = 2 << 20;
     private static final String TIME = "lastTransitionTime";
 
     private ObjectDiff() {}
@@ -27,13 +30,18 @@ final class ObjectDiff {
     static List<String> lines(ObjectPlan object, Allowance allowance) {
         allowance.check();
         String file = object.id().kind().name() + "/" + object.id().key();
-        Optional<List<String>> before = object.before().map(document -> lines(document, object.origin()));
-        Optional<List<String>> after = object.after().map(document -> lines(document, object.origin()));
-        return UnifiedDiff.of(file, before, after, allowance);
+        Optional<ObjectNode> before = object.before().map(document -> written(document, object.origin()));
+        Optional<ObjectNode> after = object.after().map(document -> written(document, object.origin()));
+        return withheld(file, before, after)
+                .orElseGet(() -> UnifiedDiff.of(file, before.map(Yaml::lines), after.map(Yaml::lines), allowance));
     }
 
-    private static List<String> lines(ObjectNode document, ObjectPlan.Origin origin) {
-        return Yaml.lines(written(document, origin));
+    /** What stands for the diff of objects whose lines would endanger the heap. */
+    static Optional<List<String>> withheld(String file, Optional<ObjectNode> before, Optional<ObjectNode> after) {
+        return Stream.concat(before.stream(), after.stream())
+                .filter(object -> PrintedSize.of(object) > LARGEST)
+                .findAny()
+                .map(_ -> List.of("--- a/" + file, "+++ b/" + file, "… too large to be shown line by line"));
     }
 
     /** The object without what nobody but the server writes in its metadata. */

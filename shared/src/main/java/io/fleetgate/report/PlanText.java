@@ -92,7 +92,7 @@ public final class PlanText {
                 .flatMap(tenant -> tenant.objects().stream())
                 .map(object -> TenantReport.diff(object, allowance));
         Stream<List<String>> ofConfigs =
-                plan.rendered().stream().flatMap(rendered -> RenderedDiff.all(rendered, allowance).stream());
+                plan.rendered().stream().flatMap(rendered -> RenderedDiff.all(rendered, allowance));
         return Stream.concat(
                         plan.objects().stream().map(object -> ObjectDiff.lines(object, allowance)),
                         Stream.concat(ofTenants, ofConfigs))

@@ -9,6 +9,7 @@ import io.fleetgate.store.Allowance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Unified diffs of what configs render. What nobody would read to its end is cut, and says so. */
 final class RenderedDiff {
@@ -21,20 +22,22 @@ final class RenderedDiff {
     private RenderedDiff() {}
 
     /** All diffs of a config, in the order of its plan. */
-    static List<List<String>> all(RenderedPlan plan, Allowance allowance) {
-        List<List<String>> all = new ArrayList<>();
-        plan.objects().shown().forEach(object -> all.add(of(object, allowance)));
-        plan.files().shown().forEach(file -> all.add(of(plan.config(), file, allowance)));
-        plan.statuses().shown().forEach(status -> all.add(of(status, allowance)));
-        return all;
+    static Stream<List<String>> all(RenderedPlan plan, Allowance allowance) {
+        return Stream.of(
+                        plan.objects().shown().stream().map(object -> of(object, allowance)),
+                        plan.files().shown().stream().map(file -> of(plan.config(), file, allowance)),
+                        plan.statuses().shown().stream().map(status -> of(status, allowance)))
+                .flatMap(diffs -> diffs);
     }
 
     static List<String> of(RenderedObject object, Allowance allowance) {
-        return of(
-                object.id().kind().name() + "/" + object.id().key(),
-                object.before().map(RenderedDiff::yaml),
-                object.after().map(RenderedDiff::yaml),
-                allowance);
+        String file = object.id().kind().name() + "/" + object.id().key();
+        return ObjectDiff.withheld(file, object.before(), object.after())
+                .orElseGet(() -> of(
+                        file,
+                        object.before().map(RenderedDiff::yaml),
+                        object.after().map(RenderedDiff::yaml),
+                        allowance));
     }
 
     static List<String> of(ObjectKey config, RenderedFile file, Allowance allowance) {

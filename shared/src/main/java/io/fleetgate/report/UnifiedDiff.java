@@ -3,6 +3,9 @@ package io.fleetgate.report;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.algorithm.DiffAlgorithmListener;
+import com.github.difflib.patch.ChangeDelta;
+import com.github.difflib.patch.Chunk;
+import com.github.difflib.patch.Patch;
 import io.fleetgate.store.Allowance;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +15,9 @@ import java.util.Optional;
 final class UnifiedDiff {
     private static final int CONTEXT_LINES = 3;
     private static final String NOTHING = "/dev/null";
+
+    /** The shortest diff takes the square of its edits to find, in time and in memory. */
+    private static final int MOST_EDITS = 1_500;
 
     private UnifiedDiff() {}
 
@@ -31,16 +37,27 @@ final class UnifiedDiff {
             return whole("a/" + file, NOTHING, "@@ -1," + removed.size() + " +0,0 @@", "-", removed);
         }
         return UnifiedDiffUtils.generateUnifiedDiff(
-                "a/" + file,
-                "b/" + file,
-                before.get(),
-                DiffUtils.diff(before.get(), after.get(), new AllowedSteps(allowance)),
-                CONTEXT_LINES);
+                "a/" + file, "b/" + file, before.get(), patch(before.get(), after.get(), allowance), CONTEXT_LINES);
     }
 
     /** Every line ended; empty where there are none. */
     static String text(List<String> lines) {
         return lines.isEmpty() ? "" : String.join("\n", lines) + "\n";
+    }
+
+    private static Patch<String> patch(List<String> before, List<String> after, Allowance allowance) {
+        try {
+            return DiffUtils.diff(before, after, new AllowedSteps(allowance));
+        } catch (TooDifferent _) {
+            Patch<String> replacement = new Patch<>();
+            replacement.addDelta(new ChangeDelta<>(new Chunk<>(0, before), new Chunk<>(0, after)));
+            return replacement;
+        }
+    }
+
+    /** The only way to end a comparison. */
+    private static final class TooDifferent extends RuntimeException {
+        private static final long serialVersionUID = 1L;
     }
 
     /** Of two long texts with nothing in common, the comparison alone takes longer than a caller waits. */
@@ -51,6 +68,9 @@ final class UnifiedDiff {
         @Override
         public void diffStep(int value, int max) {
             allowance.check();
+            if (value > MOST_EDITS) {
+                throw new TooDifferent();
+            }
         }
 
         @Override

@@ -1,7 +1,9 @@
 package io.fleetgate.plan.rendered;
 
 import io.fleetgate.object.ObjectKey;
+import io.fleetgate.object.PrintedSize;
 import io.fleetgate.redaction.Redaction;
+import java.util.stream.Stream;
 
 /**
  * What becomes of everything that one config renders.
@@ -30,7 +32,11 @@ public record RenderedPlan(
 
     /** What the texts of the differences take, roughly, in memory and again where they are written out. */
     public long characters() {
-        long all = (objects.shown().size() + statuses.shown().size()) * CHARACTERS_OF_OBJECT;
+        long all = Stream.concat(objects.shown().stream(), statuses.shown().stream())
+                .mapToLong(object -> Math.max(
+                        CHARACTERS_OF_OBJECT,
+                        object.after().or(object::before).map(PrintedSize::of).orElse(0L)))
+                .sum();
         for (RenderedFile file : files.shown()) {
             all += file.before().map(String::length).orElse(0)
                     + file.after().map(String::length).orElse(0);
