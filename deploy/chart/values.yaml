@@ -104,7 +104,7 @@ dryRun:
 # Who may connect, as the `from` of a NetworkPolicy; everybody, if empty.
 networkPolicy:
   enabled: true
-  # Name them where tenants run Pods: /validate knows no callers, and its warnings name objects of others.
+  # Name them where tenants run Pods: /validate knows no callers, and renders any template over all that the webhook may read.
   apiServers: []
   monitoring: []
   dryRun: []

@@ -27,6 +27,9 @@
 
 {{- range $use, $entries := .Values.templates }}
   {{- range $i, $entry := $entries }}
+    {{- if and (eq $entry.resource "secrets") (not (and $.Values.networkPolicy.enabled $.Values.networkPolicy.apiServers)) }}
+      {{- fail (printf "networkPolicy.apiServers: must be set, and the policy enabled, for templates.%s[%d], as whoever reaches /validate can have a template print those Secrets; name the addresses of the API servers" $use $i) }}
+    {{- end }}
     {{- if eq (empty $entry.namespaces) (empty $entry.clusterWide) }}
       {{- fail (printf "templates.%s[%d]: must say where, once; list the namespaces, or write clusterWide: true" $use $i) }}
     {{- end }}

@@ -36,9 +36,7 @@ final class BundleCommand implements Callable<Integer> {
             objects = new Bundle(new ApiServer(client), progress::now).capture(cluster.namespace());
         }
         objects.forEach(object -> console.out().writeBytes((object + "\n").getBytes(StandardCharsets.UTF_8)));
-        if (console.out().checkError()) {
-            throw new IOException("the bundle could not be written to its end; do not use it");
-        }
+
         return ExitCode.OK.number();
     }
 }

@@ -56,7 +56,10 @@ public final class Main {
             commandLine.usage(commandLine.getErr());
             return ExitCode.USAGE.number();
         }
-        return commandLine.execute(arguments);
+        int code = commandLine.execute(arguments);
+        return console.out().checkError() && code != ExitCode.DENIED.number()
+                ? said(console, "the output could not be written to its end; do not use it", ExitCode.UNDECIDED)
+                : code;
     }
 
     /** An option that nobody knows is said before what seems to be missing. */

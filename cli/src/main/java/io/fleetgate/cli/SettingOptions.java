@@ -30,7 +30,7 @@ final class SettingOptions {
     private OptionSpec option(Setting setting) {
         String byDefault = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
         return OptionSpec.builder("--" + setting.name())
-                .order(Integer.MAX_VALUE)
+                .order(1) // after the options of the subcommand
                 .type(String.class)
                 .paramLabel(setting.valueName())
                 .description(setting.description().replace("%", "%%") + byDefault)

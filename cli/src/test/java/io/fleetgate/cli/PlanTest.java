@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fleetgate.report.PlanFormat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.io.PrintStream;
@@ -79,6 +81,24 @@ class PlanTest {
 
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).containsSubsequence("/a.yaml:1: ", "/c.json:2: ", "nothing was judged");
+    }
+
+    @Test
+    void aSecondLineInAMessageIsOneOfTheFileToo() throws IOException {
+        assertThat(CommandRun.line(PLAN + "-f " + CommandRun.write(folder, "a.yaml", "a: 1\na: 2"))
+                        .err())
+                .contains("a.yaml:2: ", "first on line 1;");
+    }
+
+    @Test
+    void aPlanThatCannotBeWrittenIsNoSuccess() {
+        PrintStream closed = new PrintStream(OutputStream.nullOutputStream());
+        closed.close();
+
+        assertThat(Main.run(
+                        new Console(InputStream.nullInputStream(), closed, closed),
+                        (PLAN + "--delete=Profile/fleet/kyverno").split(" ")))
+                .isEqualTo(3);
     }
 
     @Test

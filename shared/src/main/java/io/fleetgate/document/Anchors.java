@@ -30,10 +30,12 @@ final class Anchors {
     Located resolve(String name, int line, int depth, Budget budget) throws Unreadable {
         Anchor anchor = byName.get(name);
         if (anchor == null) {
+            // Not named: it may be a password that lacks its quotes.
+
             throw Unreadable.syntax(
                     line,
-                    "has the alias *" + name + " without an anchor before it",
-                    "write &" + name + " at what it means");
+                    "has an alias without an anchor before it",
+                    "write &NAME at what *NAME means, or put a text that begins with * in quotes");
         }
         Located value = anchor.value;
         if (value == null) {

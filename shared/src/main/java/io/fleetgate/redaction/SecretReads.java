@@ -1,5 +1,6 @@
 package io.fleetgate.redaction;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.resource.RecordedView;
 import io.fleetgate.resource.ResourceView;
@@ -23,6 +24,9 @@ import java.util.stream.Stream;
 /** The Secrets that templates read, and those that are shown, while one answer is worked out. For one thread. */
 public final class SecretReads {
     private static final int LONGEST_SENTENCE = 10_000;
+
+    private static final List<String> NAMING = List.of(
+            "/apiVersion", "/kind", "/metadata/namespace", "/metadata/name", "/spec/hostname", "/spec/uniqueName");
 
     private final Allowance time;
     private final boolean isForAnswer;
@@ -81,14 +85,16 @@ public final class SecretReads {
 
     /**
      * Objects that can be passed on: each value of the Secrets among them is a marker, there and wherever else it occurs, but for what
-     * names an object. Secrets stay valid ones, without annotations, in which tools keep copies.
+     * names or labels an object. Secrets stay valid ones, without annotations, in which tools keep copies.
      */
     public static List<ObjectNode> withoutSecrets(Collection<ObjectNode> objects) {
         SecretReads reads = new SecretReads();
         objects.stream().filter(Redaction::isSecret).forEach(reads::add);
         Set<String> names = objects.stream()
-                .flatMap(object -> Stream.of("/apiVersion", "/kind", "/metadata/namespace", "/metadata/name")
-                        .map(field -> object.at(field).asText()))
+                .flatMap(object -> Stream.concat(
+                        NAMING.stream().map(object::at),
+                        object.at("/metadata/labels").valueStream()))
+                .map(JsonNode::asText)
                 .collect(Collectors.toSet());
         Redaction redaction =
                 reads.redaction(said -> objects.forEach(said::object)).sparing(names);

@@ -63,6 +63,7 @@ record Overlap(Plan all, Plan derivable, Sight sight) {
         return shown.problems().size() < all.problems().size()
                 || shown.objects().size() < all.objects().size()
                 || shown.tenants().size() < all.tenants().size()
+                || shown.applied().stream().anyMatch(VisibleCluster::hasWithheld)
                 || !shown.targets().equals(all.targets())
                 || all.rendered().stream()
                         .anyMatch(config -> !config.isUnchanged() && !configs.contains(config.config()));

@@ -5,6 +5,7 @@ import io.fleetgate.apply.Address;
 import io.fleetgate.apply.live.ClusterView;
 import io.fleetgate.apply.live.Sighting;
 import io.fleetgate.apply.live.Sweep;
+import io.fleetgate.plan.applied.SetPlan;
 import io.fleetgate.resource.watch.ResourceNames;
 import io.fleetgate.store.UndecidableException;
 import java.util.Optional;
@@ -14,6 +15,12 @@ import java.util.Optional;
  * of a set with anything in it that the caller may not read.
  */
 record VisibleCluster(ClusterView whole, Sight sight, ResourceNames names) implements ClusterView {
+    private static final String UNREAD = "objects that you may not read";
+
+    static boolean hasWithheld(SetPlan set) {
+        return set.unknown().contains(UNREAD);
+    }
+
     @Override
     public Sighting look(Address address, String version) {
         return whole.look(readable(address), version);
@@ -26,8 +33,7 @@ record VisibleCluster(ClusterView whole, Sight sight, ResourceNames names) imple
 
     @Override
     public Sweep sweep() {
-        throw UndecidableException.notAnswered(
-                "the inventory is lost, and the search for it goes through objects that you may not read");
+        throw UndecidableException.notAnswered("the inventory is lost, and the search for it goes through " + UNREAD);
     }
 
     @Override
@@ -42,7 +48,7 @@ record VisibleCluster(ClusterView whole, Sight sight, ResourceNames names) imple
 
     private Address readable(Address address) {
         if (!sight.mayList(names.of(address.kind(), ANY_VERSION), address.namespace())) {
-            throw UndecidableException.notAnswered("it depends on objects that you may not read");
+            throw UndecidableException.notAnswered("it depends on " + UNREAD);
         }
         return address;
     }

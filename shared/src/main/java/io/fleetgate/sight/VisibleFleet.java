@@ -33,11 +33,25 @@ record VisibleFleet(Snapshot whole, Sight sight, Allowance time, Room room) {
         List<Kind<?>> limited = PlannedKinds.ALL.stream()
                 .filter(kind -> isComplete(kind) && !sight.mayList(kind, Sight.CLUSTER_WIDE))
                 .toList();
-        Set<String> near = limited.isEmpty() ? Set.of() : connected(namespaces);
+        if (limited.isEmpty()) {
+            return whole;
+        }
         Snapshot visible = whole;
         for (Kind<?> kind : limited) {
             visible = visible.withKindOf(PlannedKinds.UNREAD, kind).with(kind, Completeness.COMPLETE);
-            for (String namespace : near) {
+        }
+        // His own first: the questions about his rights are bounded, and neighbours can be many.
+        visible = copyReadable(limited, namespaces, visible);
+        Set<String> neighbours = connected(namespaces);
+        namespaces.forEach(neighbours::remove);
+        return copyReadable(limited, neighbours, visible);
+    }
+
+    private Snapshot copyReadable(List<Kind<?>> kinds, Collection<String> namespaces, Snapshot into) {
+        Snapshot visible = into;
+        for (String namespace : namespaces) {
+            for (Kind<?> kind : kinds) {
+                time.check();
                 visible = sight.mayList(kind, namespace) ? copy(kind, namespace, visible) : visible;
             }
         }
@@ -60,6 +74,7 @@ record VisibleFleet(Snapshot whole, Sight sight, Allowance time, Room room) {
         Set<String> found = new LinkedHashSet<>(namespaces);
         Deque<String> next = new ArrayDeque<>(found);
         while (!next.isEmpty() && isComplete(SolarKinds.REFERENCE_GRANT)) {
+            time.check();
             String namespace = next.remove();
             if (sight.mayList(SolarKinds.REFERENCE_GRANT, namespace) || namespaces.contains(namespace)) {
                 neighbours(namespace).filter(found::add).forEach(next::add);

@@ -6,6 +6,7 @@ import io.fleetgate.object.FleetObject;
 import io.fleetgate.object.Kind;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.PlanProblem;
+import io.fleetgate.plan.PlannedKinds;
 import io.fleetgate.plan.Planner;
 import io.fleetgate.plan.Proposal;
 import io.fleetgate.plan.Room;
@@ -19,6 +20,7 @@ import io.fleetgate.resource.watch.ResourceNames;
 import io.fleetgate.rollout.reference.References;
 import io.fleetgate.scope.KindScope;
 import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +38,7 @@ public record VisiblePlanner(
             "",
             Reason.HIDDEN,
             "is not judged, as you may not list its like",
-            "ask for that right if configs may watch it");
+            "leave it so; no config watches its like");
 
     /**
      * Refuses proposals about objects of the fleet that he may not read.
@@ -53,7 +55,7 @@ public record VisiblePlanner(
     /**
      * The plan of at least one proposal.
      *
-     * @throws ForbiddenException for an object of the fleet that he may not read, and for a config that watches such objects
+     * @throws ForbiddenException for an object that counts and that he may not read, and for a config that watches such objects
      */
     public Plan plan(List<Proposal> proposals, TargetScope scope) {
         if (sight.isUnlimited()) {
@@ -62,6 +64,7 @@ public record VisiblePlanner(
         authorize(proposals);
         Map<Boolean, List<Proposal>> byRight =
                 proposals.stream().collect(Collectors.partitioningBy(readable(proposals)));
+        byRight.getOrDefault(false, List.of()).forEach(this::refuseIfWatched);
         List<PlanProblem> unread = byRight.getOrDefault(false, List.of()).stream()
                 .map(proposal -> PlanProblem.at(proposal, UNREAD))
                 .toList();
@@ -75,6 +78,18 @@ public record VisiblePlanner(
                 .filter(proposal -> isReadable(proposal, watched.names()))
                 .toList());
         return proposal -> isReadable(proposal, watched.names()) && isReadable(proposal, renamed);
+    }
+
+    /** Without it the verdict might be another. Where it is watched is not looked at, and so not told. */
+    private void refuseIfWatched(Proposal unread) {
+        GroupVersionResource resource = resource(unread, watched.names());
+        if (!watched.completeness().equals(Completeness.COMPLETE)
+                || new VisibleConfigs(watched, sight)
+                        .concerned(Set.of(resource))
+                        .findAny()
+                        .isPresent()) {
+            throw new ForbiddenException(resource.resource(), unread.key().namespace());
+        }
     }
 
     private boolean isReadable(Proposal proposal, ResourceNames names) {
@@ -112,9 +127,10 @@ public record VisiblePlanner(
                         .plan();
 
         Overlap overlap = new Overlap(all, derivable.plan(), sight);
-        Plan shown = overlap.plan(scope);
+        boolean invites = invitesHiddenObjects(proposals);
+        Plan shown = invites ? overlap.plan(scope).withoutOperatorWrites() : overlap.plan(scope);
         List<PlanProblem> notes = new ArrayList<>(overlap.denials(shown, proposals));
-        if (overlap.lacksSomething(shown) || aimsAtHiddenTarget(proposals)) {
+        if (invites || overlap.lacksSomething(shown) || aimsAtHiddenTarget(proposals)) {
             notes.add(PlanProblem.at(
                     first,
                     Problem.warning(
@@ -132,6 +148,19 @@ public record VisiblePlanner(
                         versions(proposals, SolarKinds.RELEASE_BINDING).map(References::target),
                         versions(proposals, SolarKinds.REGISTRY_BINDING).map(References::boundTarget))
                 .allMatch(new VisibleResolutions(sight)::shows);
+    }
+
+    /** Nor does a grant need the consent of those to whom it is given; what the operator writes would tell whether they come. */
+    private boolean invitesHiddenObjects(List<Proposal> proposals) {
+        return versions(proposals, SolarKinds.REFERENCE_GRANT)
+                .filter(grant -> whole.find(SolarKinds.REFERENCE_GRANT, grant.key())
+                        .filter(stored -> stored.spec().equals(grant.spec()))
+                        .isEmpty())
+                .flatMap(grant -> grant.spec().from().stream())
+                .anyMatch(from -> PlannedKinds.CATALOG
+                        .find(from.kind())
+                        .filter(kind -> !sight.mayList(kind, from.namespace()))
+                        .isPresent());
     }
 
     /** The objects of a kind that are proposed, and those that they replace or delete. */

@@ -99,7 +99,7 @@ class YamlTest {
             &a [*a]             | has the alias *a inside of what it stands for
             &a {b: [c, *a]}     | has the alias *a inside of what it stands for
             &a {<<: *a}         | has the alias *a inside of what it stands for
-            *a                  | has the alias *a without an anchor before it
+            *a                  | has an alias without an anchor before it
             {q: &q [1], <<: *q} | merges with << what is not a map
             {<<: [1]}           | merges with << what is not a map
             {<<: ~}             | merges with << what is not a map

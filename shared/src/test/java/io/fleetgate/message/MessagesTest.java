@@ -127,6 +127,7 @@ class MessagesTest {
                             "admission.txt",
                             "cleanup.txt",
                             "consequences.txt",
+                            "dry-run.txt",
                             "planning.txt",
                             "reading.txt",
                             "rejections.txt",

@@ -92,6 +92,16 @@ class VisiblePlannerTest {
     }
 
     @Test
+    void aGrantThatHeMakesUpDoesNotTellWhetherAnybodyWouldUseIt() {
+        String there = Yaml.version("secret/cv", "")
+                + Yaml.release("secret/r", "uniqueName: other")
+                + PROFILE.replace("mine", "secret");
+        String probe = grant("mine", "secret") + Yaml.target("mine/t2", "");
+
+        assertThat(json(plan(OWN + there, probe))).isEqualTo(json(plan(OWN, probe)));
+    }
+
+    @Test
     void whatHeMayNotReadIsRefusedBeforeTheStoreIsLookedAt() {
         assertThatThrownBy(() -> DryRuns.plan(
                         PlannedKinds.UNREAD, SIGHT, targets(1), Map.of(DryRunOption.FIELD_MANAGER, List.of("git"))))

@@ -2,6 +2,7 @@ package io.fleetgate.webhook;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.haptic.HapticKinds;
+import io.fleetgate.api.openbao.OpenBaoKinds;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.informer.FleetStore;
 import io.fleetgate.cluster.informer.Interest;
@@ -116,7 +117,11 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
         if (!(config.api() instanceof ApiListener.Off)) {
             FieldManagers managers = new FieldManagers();
             interests.replaceAll(interest -> PlannedKinds.FLEET.contains(interest.kind())
-                    ? new Interest(interest.kind(), Set.of(), Optional.of(managers))
+                            || OpenBaoKinds.ALL.contains(interest.kind())
+                    ? new Interest(
+                            interest.kind(),
+                            Set.of(),
+                            Optional.of(interest.digest().map(managers::around).orElse(managers)))
                     : interest);
         }
         return FleetStore.start(ClusterClient.create(config.kubeconfig()), empty, interests, reads, listener);

@@ -92,11 +92,17 @@ final class Webhook implements AutoCloseable {
                 judges,
                 new Uploads(bodies(), deadlines, config.dryRunTimeout()),
                 new PlanMetrics(metrics));
+        boolean isAlone = config.api() instanceof ApiListener.Alone;
         Consumer<RoutesConfig> routes =
-                health.andThen(config.api() instanceof ApiListener.Shared ? previews : new WithheldRoutes());
+                health.andThen(isAlone || config.api() instanceof ApiListener.Shared ? previews : new WithheldRoutes());
 
-        this.https =
-                WebServer.https(config.listen(), tls.listener(), validate, routes, deadlines, config.dryRunTimeout());
+        this.https = WebServer.https(
+                config.listen(),
+                tls.listener(),
+                isAlone ? new Handler.Wrapper() : validate,
+                routes,
+                deadlines,
+                config.dryRunTimeout());
         this.api = config.api() instanceof ApiListener.Own(ListenAddress address)
                 ? Optional.of(WebServer.https(
                         address, tls.listener(), new Handler.Wrapper(), previews, deadlines, config.dryRunTimeout()))

@@ -63,6 +63,28 @@ class TokensIT {
     }
 
     @Test
+    void whatHeMayNotReadPassesOnlyWhereItCannotChangeTheVerdict() throws Exception {
+        assertThat(plan(TRUSTED, "", "template-fails")).contains("Forbidden");
+        assertThat(plan(TRUSTED, "", "not-judged")).contains("is not judged", "unchanged");
+    }
+
+    @Test
+    void admissionIsNoWayAroundTheTokens() throws Exception {
+        assertThat(webhook.post(
+                                "/validate",
+                                BodyPublishers.ofFile(Path.of("../deploy/training/review.json")),
+                                "Content-Type",
+                                "application/json")
+                        .statusCode())
+                .isEqualTo(404);
+    }
+
+    @Test
+    void anotherMethodIsToldWhichThereIs() throws Exception {
+        assertThat(webhook.get("/v1/dry-run").headers().firstValue("Allow")).hasValue("POST");
+    }
+
+    @Test
     void configsAndBoundariesOfHisNamespaceAreShownInFull() throws Exception {
         for (String input : List.of("rendered", "template-fails", "boundary-widened")) {
             assertThat(plan(SHOP, "", input)).contains("verdict").isEqualTo(plan(ADMIN, "", input));
@@ -71,7 +93,9 @@ class TokensIT {
 
     @Test
     void aSecretThatHeMayNotReadCannotBeComparedWithAGuess() throws Exception {
-        assertThat(plan(SHOP, "", "secret")).contains("is not judged").doesNotContain("(secret", "logins");
+        assertThat(plan(SHOP, "", "secret"))
+                .contains("you may not list secrets")
+                .doesNotContain("(secret", "logins");
     }
 
     @Test

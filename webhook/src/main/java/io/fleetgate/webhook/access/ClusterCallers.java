@@ -26,6 +26,12 @@ public final class ClusterCallers implements Callers {
     /** Whoever makes tokens up must not flood the API server through us. */
     private final Quotas addresses = new Quotas(NEW_TOKENS_PER_SECOND, NEW_TOKENS_PER_SECOND);
 
+    /** Nor shut out those who were somebody lately, and come through the same proxy. */
+    private final Cache<String, User> lately = Caffeine.newBuilder()
+            .expireAfterWrite(Duration.ofDays(1))
+            .maximumSize(MOST_KEPT)
+            .build();
+
     private final AccessReviews reviews;
     private final Set<String> audiences;
 
@@ -54,8 +60,11 @@ public final class ClusterCallers implements Callers {
     }
 
     private Optional<User> identify(String token, String address) {
-        try (Quotas.Turn _ = addresses.take(address)) {
-            return reviews.identify(token, audiences);
+        String digest = Callers.digest(token);
+        try (Quotas.Turn _ = lately.asMap().remove(digest) == null ? addresses.take(address) : () -> {}) {
+            Optional<User> user = reviews.identify(token, audiences);
+            user.ifPresent(known -> lately.put(digest, known));
+            return user;
         } catch (IOException e) {
             throw UndecidableException.notAnswered("the token cannot be reviewed: " + e.getMessage());
         }

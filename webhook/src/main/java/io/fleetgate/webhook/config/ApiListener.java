@@ -11,7 +11,7 @@ public sealed interface ApiListener {
             "api-listen",
             "HOST:PORT|off",
             "",
-            "Where to serve /v1/, by HTTPS and apart from /validate; without it on --listen.");
+            "Where to serve /v1/, by HTTPS and apart from /validate; without it on --listen, which with --auth then has no /validate.");
 
     /** Nowhere. */
     record Off() implements ApiListener {}
@@ -19,13 +19,16 @@ public sealed interface ApiListener {
     /** Beside {@code /validate}. */
     record Shared() implements ApiListener {}
 
+    /** In place of {@code /validate}, by which anybody could have a template rendered over what is kept from him. */
+    record Alone() implements ApiListener {}
+
     /** On an address of its own, which a network can keep apart. */
     record Own(ListenAddress address) implements ApiListener {}
 
     /** What is set, as far as that is safe. */
     static ApiListener of(SettingValues values, ListenAddress admission, AccessConfig access) {
         if (values.text(LISTEN.name()).isEmpty()) {
-            return access.isSafeOn(admission) ? new Shared() : new Off();
+            return onTheOnlyAddress(values, admission, access);
         }
         Optional<ListenAddress> own = values.optionalAddress(LISTEN.name());
         if (own.isPresent() && !access.isSafeOn(own.get())) {
@@ -34,5 +37,17 @@ public sealed interface ApiListener {
                     "would show the fleet to callers that are not known (--auth=none); name a loopback address, or set --auth");
         }
         return own.<ApiListener>map(Own::new).orElseGet(Off::new);
+    }
+
+    private static ApiListener onTheOnlyAddress(SettingValues values, ListenAddress admission, AccessConfig access) {
+        if (values.text("auth").equals("none")) {
+            return access.isSafeOn(admission) ? new Shared() : new Off();
+        }
+        if (!values.text("store").startsWith("dir:")) {
+            values.refuse(
+                    LISTEN.name(),
+                    "must be set beside --auth, as /validate asks nobody for a token; name an address for /v1/ alone");
+        }
+        return new Alone();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Interner;
 import io.fleetgate.cluster.watch.StoredTree;
+import io.fleetgate.object.TreeSize;
 import java.util.function.UnaryOperator;
 
 /**
@@ -12,7 +13,21 @@ import java.util.function.UnaryOperator;
  * objects of a kind say the same, and share one copy of it.
  */
 public final class FieldManagers implements UnaryOperator<ObjectNode> {
+    private static final long MOST_BYTES = 64 * 1024;
+
     private final Interner<JsonNode> shared = Interner.newWeakInterner();
+
+    /** The same around another digest, which keeps the objects of tenants small. */
+    public UnaryOperator<ObjectNode> around(UnaryOperator<ObjectNode> digest) {
+        return object -> {
+            JsonNode managers = apply(object).at("/metadata/managedFields");
+            ObjectNode kept = digest.apply(object);
+            if (managers.isArray() && TreeSize.of(managers) <= MOST_BYTES) {
+                kept.withObject("metadata").set("managedFields", managers);
+            }
+            return kept;
+        };
+    }
 
     /** Changes the object, which has just been read. */
     @Override

@@ -49,6 +49,7 @@ final class ErrorMapping {
 
     private static ProblemDocument problem(HttpResponseException refused, Context context) {
         if (refused instanceof MethodNotAllowedResponse) {
+            context.header("Allow", String.join(", ", refused.getDetails().values()));
             return ErrorCode.METHOD_NOT_ALLOWED.problem(context.method() + " is not served at this path");
         }
         return refused.getStatus() == ErrorCode.NOT_FOUND.status()

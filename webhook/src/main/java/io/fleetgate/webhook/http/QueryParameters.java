@@ -15,7 +15,7 @@ public final class QueryParameters {
      */
     public static void requireOnly(Context context, List<String> known) {
         context.queryParamMap().keySet().stream()
-                .filter(name -> !known.contains(name))
+                .filter(name -> !name.isEmpty() && !known.contains(name))
                 .sorted()
                 .findFirst()
                 .ifPresent(name -> {

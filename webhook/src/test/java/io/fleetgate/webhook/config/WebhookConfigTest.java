@@ -59,6 +59,14 @@ class WebhookConfigTest {
     }
 
     @Test
+    void inAClusterKnownCallersGetAnAddressOfTheirOwn() {
+        assertThat(problems(Map.of("auth", "kubernetes")))
+                .singleElement()
+                .asString()
+                .contains("api-listen", "/validate");
+    }
+
+    @Test
     void serverNamesAreAddedToThoseOfLoopback() {
         assertThat(valid(Map.of("server-names", "gate.fleet.svc,10.0.0.7"))
                         .certificates()

@@ -43,7 +43,7 @@ class WithheldRoutesTest {
 
         assertThat(answer.statusCode()).isEqualTo(404);
         assertThat(answer.headers().firstValue("content-type")).hasValue("application/problem+json");
-        assertThat(answer.body()).contains("--auth=none", "--listen");
+        assertThat(answer.body()).contains("--auth=none", "--api-listen");
     }
 
     @Test
