@@ -111,6 +111,26 @@
       <artifactId>jspecify</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chrome-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-chromium-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.seleniumhq.selenium</groupId>
+      <artifactId>selenium-remote-driver</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -125,6 +145,26 @@
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
+          <execution>
+            <!-- What checks the page for those who cannot see it, or use no mouse. -->
+            <id>unpack</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <outputDirectory>${project.build.testOutputDirectory}</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.deque.html.axe-core</groupId>
+                  <artifactId>selenium</artifactId>
+                  <version>4.10.1</version>
+                  <includes>axe.min.js</includes>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <execution>
             <id>analyze</id>
             <configuration>
@@ -262,6 +302,25 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>io.fleetgate.e2e.chart.ChartBenchmark</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>dry-run</id>
+                <phase>integration-test</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}</workingDirectory>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-Xmx512m</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.fleetgate.e2e.page.DryRunBenchmark</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -92,6 +92,7 @@ class RenderingE2E {
             templates.watch[0].group=*,templates.watch[0].resource=a | '/templates/watch/0/group'
             templates.apply[0].group=a,templates.apply[0].resource=* | '/templates/apply/0/resource'
             templates.apply[0].group=a,templates.apply[0].resource=a | templates.apply[0]: must say where
+            templates.watch[0].group=,templates.watch[0].resource=secrets | networkPolicy.apiServers: must be set
             rules.no-efect=warn                            | rules.no-efect: there is no such rule
             rules.types.namespaces.shop=off                | rules.types: cannot be off; choose from enforce
             settings.tenancy=multi                         | settings.tenancy: is the chart's to set
