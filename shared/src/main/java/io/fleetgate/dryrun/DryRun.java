@@ -11,6 +11,8 @@ import io.fleetgate.plan.PlanProblem;
 import io.fleetgate.plan.Proposal;
 import io.fleetgate.plan.TargetScope;
 import io.fleetgate.plan.rendered.WatchedConfigs;
+import io.fleetgate.problem.Problem;
+import io.fleetgate.problem.Reason;
 import io.fleetgate.sight.VisiblePlanner;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
  */
 public record DryRun(VisiblePlanner planner, Function<Document, Proposal> reviews, DryRunOptions options) {
     private static final int MOST_MISTAKES = 20;
+    private static final long MOST_CHARACTERS_OF_PROBLEMS = 1_000_000;
 
     /**
      * Plans the stream at the beginning of a buffer.
@@ -44,7 +47,7 @@ public record DryRun(VisiblePlanner planner, Function<Document, Proposal> review
                         whole, options.says(DryRunOption.TARGETS, "all") ? TargetScope.ALL : TargetScope.CHANGED)
                 .with(options.says(DryRunOption.FORCE, "true") ? List.of() : conflicts);
         Plan located = new Plan(
-                plan.problems().stream().map(sources::locate).toList(),
+                bounded(plan.problems()).stream().map(sources::locate).toList(),
                 plan.targets(),
                 plan.objects(),
                 plan.rendered(),
@@ -81,6 +84,30 @@ public record DryRun(VisiblePlanner planner, Function<Document, Proposal> review
                     return new Proposal.Apply(FleetObject.read(apply.kind(), applied.merged()), apply.source());
                 })
                 .orElse(apply);
+    }
+
+    /** Errors come first, so that the verdict stays. */
+    private static List<PlanProblem> bounded(List<PlanProblem> all) {
+        List<PlanProblem> shown = new ArrayList<>();
+        long characters = 0;
+        for (PlanProblem found : all) {
+            if (characters > MOST_CHARACTERS_OF_PROBLEMS) {
+                shown.add(new PlanProblem(
+                        found.object(),
+                        Problem.warning(
+                                "",
+                                Reason.TOO_LARGE,
+                                (all.size() - shown.size()) + " more problems are not shown",
+                                "mend those above, and ask again"),
+                        found.document(),
+                        found.line()));
+                break;
+            }
+            characters += found.object().toString().length()
+                    + found.problem().sentence().length();
+            shown.add(found);
+        }
+        return shown;
     }
 
     private static RefusedException refusal(List<DocumentProblem> mistakes, SourceMap sources) {

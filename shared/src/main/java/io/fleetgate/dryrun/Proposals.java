@@ -1,6 +1,8 @@
 package io.fleetgate.dryrun;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.document.Document;
 import io.fleetgate.document.Limits;
 import io.fleetgate.object.FleetObject;
@@ -14,6 +16,7 @@ import io.fleetgate.plan.rendered.WatchedConfigs;
 import io.fleetgate.scope.KindScope;
 import io.fleetgate.scope.KindScopes;
 import io.fleetgate.store.Allowance;
+import io.fleetgate.text.PrintableText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The proposals of one request, each object at most once. A document proposes the object that it is; with the annotation
@@ -32,6 +36,8 @@ final class Proposals {
     private static final String OPERATION_PATH = "metadata.annotations['" + OPERATION + "']";
 
     private static final long MOST_PRINTED = 3L * Limits.DEFAULT.bytes();
+    private static final int LONGEST_NAME = 1_024;
+    private static final Set<String> FREE_FORM = Set.of("annotations", "values", "userdata");
     private static final KindScopes IN_NAMESPACES = (_, _) -> KindScope.NAMESPACED;
 
     private final String namespace;
@@ -140,14 +146,34 @@ final class Proposals {
             throw RefusedException.documents(place + ": " + proposal.kind().name() + " " + proposal.key() + " is also "
                     + other + "; keep one of them (nothing was judged)");
         }
-        printed += proposal instanceof Proposal.Apply apply
-                ? PrintedSize.of(apply.object().document())
-                : 0;
+        if (proposal instanceof Proposal.Apply apply) {
+            requireShowable(apply.object(), place);
+        }
+        proposals.add(proposal);
+    }
+
+    /** A name is repeated for every target that it reaches. */
+    private void requireShowable(FleetObject<?> object, String place) {
+        printed += PrintedSize.of(object.document());
         if (printed > MOST_PRINTED) {
             throw RefusedException.documents(place + ": written out as YAML, the documents have more than "
                     + MOST_PRINTED + " bytes; send fewer lines at a time");
         }
-        proposals.add(proposal);
+        if (SolarKinds.ALL.contains(object.kind())) {
+            endlessNames(object.document()).findFirst().ifPresent(field -> {
+                throw RefusedException.documents(place + ": " + PrintableText.quoted(field) + " has more than "
+                        + LONGEST_NAME + " characters; write a name there");
+            });
+        }
+    }
+
+    private static Stream<String> endlessNames(JsonNode part) {
+        return part.propertyStream()
+                .filter(field -> !FREE_FORM.contains(field.getKey()))
+                .flatMap(field -> field.getValue().asText().length() > LONGEST_NAME
+                                && field.getKey().matches("(?i).*name(space)?")
+                        ? Stream.of(field.getKey())
+                        : endlessNames(field.getValue()).map(below -> field.getKey() + "." + below));
     }
 
     private String place(Document document) {

@@ -13,6 +13,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Documents that are within the limits of reading, and many times as costly to show. */
@@ -29,6 +31,22 @@ class HostileDocumentsTest {
         assertThatThrownBy(
                         () -> diff("", release("[".repeat(80) + '"' + "a\\n".repeat(600_000) + '"' + "]".repeat(80))))
                 .hasMessageContaining("written out as YAML");
+    }
+
+    @Test
+    void problemsBeyondWhatAnybodyReadsAreCounted() throws IOException {
+        String unknown =
+                IntStream.range(0, 50_000).mapToObj("k%d: 1, "::formatted).collect(Collectors.joining());
+
+        assertThat(diff("", release("1").replace("values:", unknown + "values:")))
+                .contains("more problems are not shown")
+                .hasSizeLessThan(3_000_000);
+    }
+
+    @Test
+    void aNameThatNoAnswerCouldRepeatIsRefused() {
+        assertThatThrownBy(() -> diff("", release("1").replace("cv", "x".repeat(900_000))))
+                .hasMessageContaining("spec.componentVersionRef.name");
     }
 
     @Test

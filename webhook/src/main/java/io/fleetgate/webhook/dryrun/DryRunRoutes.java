@@ -99,6 +99,7 @@ public record DryRunRoutes(Planners planners, Uploads uploads, Workshop workshop
             Written written;
             try (Body body = uploads.read(context)) {
                 written = workshop.threads().run(time.left(), () -> {
+                    share.takeForDocuments(body.length());
                     Plan plan = new DryRun(planners.of(sight, time, share), DryRunRoutes::reviewed, options)
                             .plan(body.buffer(), body.length());
                     return new Written(

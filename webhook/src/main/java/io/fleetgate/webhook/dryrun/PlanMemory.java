@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * fit is refused before the heap is exhausted.
  */
 public final class PlanMemory {
+    private static final long TREE_OF_BYTE = 40;
+    private static final long LARGEST_TREES = 30 << 20;
+
     private final long size;
     private final AtomicLong left;
 
@@ -49,6 +52,11 @@ public final class PlanMemory {
             }
             taken += bytes;
             return true;
+        }
+
+        /** Takes what the trees of so many bytes of documents need. Reading bounds that, so one body alone always has room. */
+        void takeForDocuments(int length) {
+            var _ = tryTake(Math.min(TREE_OF_BYTE * length, Math.min(LARGEST_TREES, size)));
         }
 
         /** Gives back what is more than so much. */
