@@ -5,6 +5,7 @@ import static io.fleetgate.webhook.RawHttp.trickle;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fleetgate.fixture.Yaml;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LargeAnswerIT {
     private static final int MORE_THAN_ARE_MADE_AT_ONCE =
             2 + Runtime.getRuntime().availableProcessors();
-    private static final int LINES = 60_000;
 
     @TempDir
     private static Path folder;
@@ -37,17 +37,27 @@ class LargeAnswerIT {
     @BeforeAll
     static void start() throws Exception {
         Path fleet = Files.createDirectory(folder.resolve("fleet"));
-        Files.writeString(fleet.resolve("release.yaml"), release("stored", LINES, "old"));
+        Files.writeString(
+                fleet.resolve("fleet.yaml"),
+                Yaml.version("ns/cv", "app")
+                        + Yaml.release("ns/stored", "values: {a: [" + "{},".repeat(200_000) + "]}")
+                        + Yaml.object(
+                                "Registry", "ns/render", "", "hostname: registry.example, solarSecretRef: {name: push}")
+                        + IntStream.range(0, 1_000)
+                                .mapToObj(
+                                        i -> Yaml.object("Target", "ns/t" + i, "", "renderRegistryRef: {name: render}"))
+                                .collect(Collectors.joining()));
         webhook = RunningWebhook.of(folder.resolve("certs"), "store=dir:" + fleet, "dry-run-timeout=6s");
     }
 
     @Test
-    void aDiffThatTakesTooLongIsRefusedAndKeepsNobodyWaiting() throws Exception {
-        Callable<HttpResponse<String>> rewritten = () -> webhook.dryRun("", release("stored", LINES, "new"));
+    void anAnswerThatTakesTooLongIsRefusedAndKeepsNobodyWaiting() throws Exception {
+        Callable<HttpResponse<String>> everywhere =
+                () -> webhook.dryRun("", Yaml.object("Profile", "ns/all", "", "releaseRef: {name: stored}"));
 
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<HttpResponse<String>> answer :
-                    clients.invokeAll(Collections.nCopies(MORE_THAN_ARE_MADE_AT_ONCE, rewritten))) {
+                    clients.invokeAll(Collections.nCopies(MORE_THAN_ARE_MADE_AT_ONCE, everywhere))) {
                 assertThat(answer.get().statusCode()).isEqualTo(503);
                 assertThat(answer.get().body()).contains("DeadlineExceeded");
             }
