@@ -52,6 +52,13 @@ final class OverlayModel {
         KEPT_UNLESS_GIVEN.stream()
                 .filter(field -> !metadata.has(field) && before.has(field))
                 .forEach(field -> metadata.set(field, before.get(field)));
+        // To an API server, metadata that is empty and metadata that is absent are the same.
+        for (String field : List.of("labels", "annotations", "ownerReferences", "finalizers")) {
+            if (metadata.path(field).isEmpty() && before.path(field).isEmpty()) {
+                metadata.remove(field);
+                before.optional(field).ifPresent(empty -> metadata.set(field, empty));
+            }
+        }
         object.remove("status");
         if (stored.has("status")) {
             object.set("status", stored.get("status"));
