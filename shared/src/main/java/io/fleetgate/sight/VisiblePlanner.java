@@ -22,6 +22,7 @@ import io.fleetgate.scope.KindScope;
 import io.fleetgate.store.Allowance;
 import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.store.UndecidableException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,11 +84,13 @@ public record VisiblePlanner(
     /** Without it the verdict might be another. Where it is watched is not looked at, and so not told. */
     private void refuseIfWatched(Proposal unread) {
         GroupVersionResource resource = resource(unread, watched.names());
-        if (!watched.completeness().equals(Completeness.COMPLETE)
-                || new VisibleConfigs(watched, sight)
-                        .concerned(Set.of(resource))
-                        .findAny()
-                        .isPresent()) {
+        if (!watched.completeness().equals(Completeness.COMPLETE)) {
+            throw UndecidableException.notKnown(HapticKinds.TEMPLATE_CONFIG.name(), watched.completeness());
+        }
+        if (new VisibleConfigs(watched, sight)
+                .concerned(Set.of(resource))
+                .findAny()
+                .isPresent()) {
             throw new ForbiddenException(resource.resource(), unread.key().namespace());
         }
     }

@@ -12,17 +12,24 @@ import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
 import io.fleetgate.model.RandomFleet;
 import io.fleetgate.object.FleetObject;
+import io.fleetgate.object.GroupKind;
+import io.fleetgate.object.Kind;
 import io.fleetgate.object.ObjectKey;
 import io.fleetgate.plan.Plan;
 import io.fleetgate.plan.PlannedKinds;
+import io.fleetgate.plan.Proposal;
 import io.fleetgate.plan.Room;
+import io.fleetgate.plan.TargetScope;
+import io.fleetgate.plan.rendered.WatchedConfigs;
 import io.fleetgate.report.PlanFormat;
 import io.fleetgate.report.PlanJson;
 import io.fleetgate.resource.watch.Watch;
 import io.fleetgate.rollout.RolloutPolicy;
 import io.fleetgate.rollout.reference.References;
 import io.fleetgate.store.Allowance;
+import io.fleetgate.store.Completeness;
 import io.fleetgate.store.Snapshot;
+import io.fleetgate.store.UndecidableException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +106,27 @@ class VisiblePlannerTest {
         String probe = grant("mine", "secret") + Yaml.target("mine/t2", "");
 
         assertThat(json(plan(OWN + there, probe))).isEqualTo(json(plan(OWN, probe)));
+    }
+
+    @Test
+    void whileConfigsAreNotKnownAKindThatHeMayNotReadIsNotDecided() {
+        VisiblePlanner synced = DryRuns.planner(Fleet.of(OWN), SIGHT);
+        WatchedConfigs none = synced.watched();
+        WatchedConfigs unknown = new WatchedConfigs(
+                Completeness.NOT_SYNCED,
+                List.of(),
+                none.resources(),
+                none.policy(),
+                none.names(),
+                none.apis(),
+                none.checks());
+        VisiblePlanner planner =
+                new VisiblePlanner(synced.planner(), synced.whole(), unknown, SIGHT, synced.time(), synced.room());
+        Proposal deletion = new Proposal.Delete(
+                Kind.unknown(new GroupKind("", "Service"), "v1"), new ObjectKey("secret", "s"), 0, 0);
+
+        assertThatThrownBy(() -> planner.plan(List.of(deletion), TargetScope.CHANGED))
+                .isInstanceOf(UndecidableException.class);
     }
 
     @Test
