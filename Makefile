@@ -45,7 +45,8 @@ fuzz: jdk ## Fuzz templates, YAML and value escaping for SECONDS each
 	$(MVN) -q package -DskipTests -Pfuzz -pl test/fuzz -am
 	test/fuzz/run $(SECONDS)
 
-e2e: go image ## Against a real kube-apiserver, built from source on first use; ONLY=CLASS runs one class (needs Go)
+e2e: ORDER = name
+e2e: go image ## Against a real kube-apiserver, built from source on first use; ONLY=CLASS runs one class, ORDER=reverse reverses the classes (needs Go)
 	test/e2e/controlplane/build >/dev/null
 	test/e2e/controlplane/fetch-oldest >/dev/null
 	test/e2e/helm/build >/dev/null
@@ -54,7 +55,7 @@ e2e: go image ## Against a real kube-apiserver, built from source on first use; 
 	test/e2e/debian/unpack docker-registry usr/bin/docker-registry >/dev/null
 	test/e2e/flux/fetch >/dev/null
 	test/e2e/baseline/build >/dev/null
-	$(MVN) verify -Pe2e -pl test/e2e -am -DskipUnitTests $(if $(ONLY),-Dit.test=$(ONLY) -Dtest.forks=1 -Dfailsafe.failIfNoSpecifiedTests=false)
+	$(MVN) verify -Pe2e -pl test/e2e -am -DskipUnitTests -Dfleetgate.e2e.order=$(ORDER) $(if $(ONLY),-Dit.test=$(ONLY) -Dtest.forks=1 -Dfailsafe.failIfNoSpecifiedTests=false)
 
 plan-accuracy: COUNT ?= 200
 plan-accuracy: SEED ?= 1
