@@ -1218,7 +1218,7 @@ spec:
         == variables.was.?spec.bootstrap.chart.version.orValue('') && variables.now.?spec.release.chart.appVersion.orValue('')
         == variables.was.?spec.release.chart.appVersion.orValue('') && variables.now.?spec.bootstrap.chart.appVersion.orValue('')
         == variables.was.?spec.bootstrap.chart.appVersion.orValue('')
-      message: 'spec.rendererConfig: is immutable; create another RenderTask'
+      message: 'spec: type, release and bootstrap are immutable; create another RenderTask'
 
 ---
 # Source: fleetgate/templates/rules.yaml

@@ -149,7 +149,7 @@ class AdmissionRulesTest {
                 object("RenderTask", "ns/t", "", "type: release"),
                 object("RenderTask", "ns/t", "", "type: bootstrap")));
 
-        assertThat(errors(verdict)).isEqualTo("Immutable spec.rendererConfig");
+        assertThat(errors(verdict)).isEqualTo("Immutable spec.type");
     }
 
     @Test

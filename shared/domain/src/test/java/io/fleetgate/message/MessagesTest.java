@@ -184,7 +184,7 @@ class MessagesTest {
                 + "\n";
     }
 
-    private static Stream<Problem> problems() {
+    static Stream<Problem> problems() {
         return Stream.of(
                         ProblemExamples.admission(),
                         ProblemExamples.planning(),

@@ -53,21 +53,13 @@ final class RenderRules {
                 .build();
     }
 
-    /** The three fields form one inlined struct and are reported under its upstream name. */
     private static void rendererConfigStays(
             FleetObject<RenderTaskSpec> before, FleetObject<RenderTaskSpec> after, Consumer<Problem> problems) {
-        List<String> changed = RENDERER_CONFIG.stream()
+        RENDERER_CONFIG.stream()
                 .filter(field -> !withoutEmpty(before, field).equals(withoutEmpty(after, field)))
-                .map(field -> "spec." + field)
-                .toList();
-        if (!changed.isEmpty()) {
-            problems.accept(Problem.error(
-                    "spec.rendererConfig",
-                    Reason.IMMUTABLE,
-                    "is immutable, but " + String.join(" and ", changed)
-                            + (changed.size() == 1 ? " differs" : " differ"),
-                    "create another RenderTask"));
-        }
+                .map(field ->
+                        Problem.error("spec." + field, Reason.IMMUTABLE, "is immutable", "create another RenderTask"))
+                .forEach(problems);
     }
 
     /**
@@ -88,7 +80,7 @@ final class RenderRules {
                         .map(path -> CelRule.text("spec." + path))
                         .map(text -> text + " == " + CelRule.before(text))
                         .collect(Collectors.joining(" && ")),
-                "spec.rendererConfig: is immutable; create another RenderTask");
+                "spec: type, release and bootstrap are immutable; create another RenderTask");
     }
 
     private static JsonNode withoutEmpty(FleetObject<?> task, String field) {

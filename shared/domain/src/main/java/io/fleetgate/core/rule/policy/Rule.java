@@ -26,7 +26,7 @@ public enum Rule {
             "immutable-renderer-config",
             Choice.FIXED,
             Mode.ENFORCE,
-            "The renderer configuration of a RenderTask never changes."),
+            "The type, release and bootstrap fields of a RenderTask never change."),
     CONTRADICTORY_REFERENCES(
             "contradictory-references",
             Choice.FIXED,
