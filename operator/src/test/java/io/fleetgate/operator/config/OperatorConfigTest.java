@@ -12,7 +12,7 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.rollout.chart.helm.ChartNaming;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.rollout.resolution.RolloutPolicy.UnmatchedHosts;
-import io.fleetgate.rollout.resolver.Fallback;
+import io.fleetgate.rollout.conflict.Fallback;
 import io.fleetgate.tenancy.TenantPolicy;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -84,10 +84,10 @@ class CoreRulesTest {
     }
 
     @Test
-    void theResolverKnowsNoStore() {
+    void theConflictResolverKnowsNoStore() {
         noClasses()
                 .that()
-                .resideInAPackage("io.fleetgate.rollout.resolver..")
+                .resideInAPackage("io.fleetgate.rollout.conflict..")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(

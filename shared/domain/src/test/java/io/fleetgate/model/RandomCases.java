@@ -3,9 +3,9 @@ package io.fleetgate.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.rollout.conflict.Fallback;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.rollout.resolution.RolloutPolicy.UnmatchedHosts;
-import io.fleetgate.rollout.resolver.Fallback;
 import java.util.List;
 import java.util.function.BiFunction;
 

@@ -12,12 +12,12 @@ import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.selector.SelectorParser;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Rounds;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Candidates;
-import io.fleetgate.rollout.resolver.Fallback;
-import io.fleetgate.rollout.resolver.Loss;
-import io.fleetgate.rollout.resolver.ReleaseResolver;
-import io.fleetgate.rollout.resolver.Resolution;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.Candidates;
+import io.fleetgate.rollout.conflict.ConflictResolver;
+import io.fleetgate.rollout.conflict.Fallback;
+import io.fleetgate.rollout.conflict.Loss;
+import io.fleetgate.rollout.conflict.Winners;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,14 +37,14 @@ class RandomResolutionsTest {
             List<Contender> contenders = new RandomContenders(new Random(seed)).atMost(9);
             ResolutionModel expected = ResolutionModel.of(contenders, fallback);
 
-            Resolution resolution = ReleaseResolver.resolve(
+            Winners winners = ConflictResolver.resolve(
                     contenders.stream().map(RandomResolutionsTest::candidate).toList(), fallback);
 
-            assertThat(names(resolution.accepted()))
+            assertThat(names(winners.accepted()))
                     .as("seed %d: %s", seed, contenders)
                     .isEqualTo(
                             expected.accepted().stream().map(Contender::binding).toList());
-            assertThat(losses(resolution)).as("seed %d: %s", seed, contenders).isEqualTo(expected.losses());
+            assertThat(losses(winners)).as("seed %d: %s", seed, contenders).isEqualTo(expected.losses());
         }
     }
 
@@ -72,9 +72,9 @@ class RandomResolutionsTest {
                 .toList();
     }
 
-    private static Map<String, String> losses(Resolution resolution) {
+    private static Map<String, String> losses(Winners winners) {
         Map<String, String> losses = new TreeMap<>();
-        for (Loss loss : resolution.losses()) {
+        for (Loss loss : winners.losses()) {
             losses.put(loss.loser().binding().toString(), text(loss));
         }
         return losses;

@@ -1,6 +1,6 @@
 package io.fleetgate.model;
 
-import io.fleetgate.rollout.resolver.Fallback;
+import io.fleetgate.rollout.conflict.Fallback;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.reconcile.AffectedItems;
+import io.fleetgate.rollout.reconcile.KeysToReconcile;
 import io.fleetgate.rollout.reconcile.Reconciliation;
 import io.fleetgate.rollout.reconcile.Step;
 import io.fleetgate.rollout.reconcile.WorkItems;
@@ -85,6 +85,6 @@ final class SimulatedOperator {
         Change change = cluster.write(step);
         Snapshot after = cluster.snapshot();
         DeletionContract.check(before, after);
-        queue.addAll(AffectedItems.of(before, ChangeSet.of(change), after));
+        queue.addAll(KeysToReconcile.of(before, ChangeSet.of(change), after));
     }
 }

@@ -1,7 +1,7 @@
 package io.fleetgate.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fleetgate.rollout.resolver.Fallback;
+import io.fleetgate.rollout.conflict.Fallback;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.fleetgate.recorded;
 import io.fleetgate.core.problem.Severity;
 import io.fleetgate.dryrun.plan.Plan;
 import io.fleetgate.dryrun.plan.TargetPlan;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.Rejection;
-import io.fleetgate.rollout.resolver.Candidate;
 
 /**
  * A plan as lines that can be compared with a recording: the verdict, the errors, and each target's accepted and

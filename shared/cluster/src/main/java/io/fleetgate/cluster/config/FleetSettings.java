@@ -4,7 +4,7 @@ import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.rollout.resolution.RolloutPolicy.UnmatchedHosts;
-import io.fleetgate.rollout.resolver.Fallback;
+import io.fleetgate.rollout.conflict.Fallback;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

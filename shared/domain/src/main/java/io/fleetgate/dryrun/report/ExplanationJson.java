@@ -1,9 +1,9 @@
 package io.fleetgate.dryrun.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.explain.TargetExplanation;
 import io.fleetgate.rollout.resolution.TargetResolution;
-import io.fleetgate.rollout.resolver.Candidate;
 
 /** Writes a target's explanation as a {@code fleetgate.io/v1} {@code Explanation} in JSON. */
 public final class ExplanationJson {

@@ -7,7 +7,7 @@ import io.fleetgate.dryrun.plan.Plan;
 import io.fleetgate.dryrun.plan.PlanProblem;
 import io.fleetgate.dryrun.plan.TargetPlan;
 import io.fleetgate.rollout.change.TargetChange;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.EnumSet;

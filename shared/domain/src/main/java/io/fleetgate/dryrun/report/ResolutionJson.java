@@ -1,8 +1,8 @@
 package io.fleetgate.dryrun.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.Rejection;
-import io.fleetgate.rollout.resolver.Candidate;
 import io.fleetgate.rollout.selection.Selection;
 
 /** The parts that plans and explanations share: accepted and rejected bindings of a target. */

@@ -7,7 +7,7 @@ import io.fleetgate.rollout.change.Aspect;
 import io.fleetgate.rollout.change.ReleaseChange;
 import io.fleetgate.rollout.change.Rollout;
 import io.fleetgate.rollout.chart.DeliveryChange;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 
 /** The targets and rollouts of a plan as JSON. */
 final class TargetJson {

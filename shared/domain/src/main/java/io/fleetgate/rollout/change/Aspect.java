@@ -2,8 +2,8 @@ package io.fleetgate.rollout.change;
 
 import io.fleetgate.rollout.chart.name.RegistryAddress;
 import io.fleetgate.rollout.chart.task.CanonicalJson;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.ReleaseContent;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ReleaseContent;
 
 /** A part of what a target runs under a unique name. */
 public enum Aspect {

@@ -1,9 +1,9 @@
 package io.fleetgate.rollout.change;
 
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ReleaseContent;
 import io.fleetgate.rollout.resolution.TargetResolution;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.ReleaseContent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

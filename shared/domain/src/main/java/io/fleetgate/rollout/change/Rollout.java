@@ -2,8 +2,8 @@ package io.fleetgate.rollout.change;
 
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.text.Count;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.ReleaseContent;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ReleaseContent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

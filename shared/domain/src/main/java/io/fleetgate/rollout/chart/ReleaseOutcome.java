@@ -2,7 +2,7 @@ package io.fleetgate.rollout.chart;
 
 import io.fleetgate.rollout.chart.name.ChartAddress;
 import io.fleetgate.rollout.chart.task.DesiredTask;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.Optional;
 
 /** The RenderTask of one accepted release, if any, and its progress. */

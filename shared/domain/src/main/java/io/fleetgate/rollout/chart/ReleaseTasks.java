@@ -16,9 +16,9 @@ import io.fleetgate.rollout.chart.task.DesiredTask;
 import io.fleetgate.rollout.chart.task.SpecEquality;
 import io.fleetgate.rollout.chart.task.TaskName;
 import io.fleetgate.rollout.chart.task.TaskState;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.RolloutPolicy.UnmatchedHosts;
-import io.fleetgate.rollout.resolver.Candidate;
 import java.util.Optional;
 import java.util.Set;
 

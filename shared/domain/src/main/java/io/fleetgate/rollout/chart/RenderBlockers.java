@@ -15,7 +15,7 @@ import io.fleetgate.rollout.chart.helm.InvalidChartException;
 import io.fleetgate.rollout.chart.name.RenderNames;
 import io.fleetgate.rollout.chart.task.DesiredTask;
 import io.fleetgate.rollout.chart.task.TaskType;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -8,10 +8,10 @@ import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.text.PrintableText;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.resolution.Rejection;
 import io.fleetgate.rollout.resolution.TargetResolution;
-import io.fleetgate.rollout.resolver.Candidate;
 import java.util.HashMap;
 import java.util.Map;
 

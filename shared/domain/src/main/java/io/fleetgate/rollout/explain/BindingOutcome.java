@@ -1,8 +1,8 @@
 package io.fleetgate.rollout.explain;
 
 import io.fleetgate.rollout.binding.EffectiveBinding;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.Rejection;
-import io.fleetgate.rollout.resolver.Candidate;
 import java.util.Optional;
 
 /**

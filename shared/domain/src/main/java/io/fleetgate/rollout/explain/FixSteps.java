@@ -7,7 +7,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.LabelEdit;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.Locale;
 import java.util.function.Consumer;
 

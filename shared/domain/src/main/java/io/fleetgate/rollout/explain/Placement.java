@@ -1,9 +1,9 @@
 package io.fleetgate.rollout.explain;
 
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.Rejection;
 import io.fleetgate.rollout.resolution.TargetResolution;
-import io.fleetgate.rollout.resolver.Candidate;
 import java.util.Optional;
 
 /**

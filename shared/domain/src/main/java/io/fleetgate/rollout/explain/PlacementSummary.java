@@ -8,9 +8,9 @@ import io.fleetgate.rollout.binding.ProfileSelection;
 import io.fleetgate.rollout.binding.SelectedTargets;
 import io.fleetgate.rollout.change.ReleaseChange;
 import io.fleetgate.rollout.change.Rollout;
-import io.fleetgate.rollout.resolution.AffectedTargets;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.resolution.TargetsToResolve;
 import io.fleetgate.rollout.selection.FilterParser;
 import io.fleetgate.rollout.selection.ParsedFilter;
 import io.fleetgate.rollout.selection.Selection;
@@ -136,7 +136,7 @@ public record PlacementSummary(
     private static List<Placement> placements(
             ResolvedFleet fleet, FleetObject<?> object, Predicate<BindingOutcome> isMeant) {
         List<Placement> placements = new ArrayList<>();
-        for (ObjectKey target : AffectedTargets.of(fleet.snapshot(), object)) {
+        for (ObjectKey target : TargetsToResolve.of(fleet.snapshot(), object)) {
             TargetExplanation.of(fleet, target, 0).outcomes().stream()
                     .filter(isMeant)
                     .forEach(outcome -> placements.add(Placement.of(

@@ -1,10 +1,10 @@
 package io.fleetgate.rollout.explain;
 
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Fallback;
-import io.fleetgate.rollout.resolver.Loss;
-import io.fleetgate.rollout.resolver.ReleaseResolver;
-import io.fleetgate.rollout.resolver.Resolution;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ConflictResolver;
+import io.fleetgate.rollout.conflict.Fallback;
+import io.fleetgate.rollout.conflict.Loss;
+import io.fleetgate.rollout.conflict.Winners;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedSet;
@@ -19,17 +19,17 @@ record PrioritySearch(List<Candidate> candidates, Fallback fallback, Candidate l
 
     /** The lowest priority with which the loser is accepted. */
     OptionalInt toBeAccepted() {
-        return lowest(resolution -> resolution.accepted().stream().anyMatch(this::isLoser));
+        return lowest(winners -> winners.accepted().stream().anyMatch(this::isLoser));
     }
 
     /** The lowest priority with which the loser wins its unique name, ignoring anti-affinity. */
     OptionalInt toComeFirst() {
-        return lowest(resolution -> resolution.losses().stream()
+        return lowest(winners -> winners.losses().stream()
                 .filter(loss -> isLoser(loss.loser()))
                 .noneMatch(loss -> loss instanceof Loss.LowerPriority || loss instanceof Loss.TieBrokenByName));
     }
 
-    private OptionalInt lowest(Predicate<Resolution> isEnough) {
+    private OptionalInt lowest(Predicate<Winners> isEnough) {
         List<Integer> priorities = List.copyOf(thresholds());
         int low = 0;
         int high = priorities.size();
@@ -59,8 +59,8 @@ record PrioritySearch(List<Candidate> candidates, Fallback fallback, Candidate l
     }
 
     /** The priority belongs to the release, so it changes for every binding of that release. */
-    private Resolution resolvedWith(int priority) {
-        return ReleaseResolver.resolve(
+    private Winners resolvedWith(int priority) {
+        return ConflictResolver.resolve(
                 candidates.stream()
                         .map(candidate -> candidate.release().equals(loser.release())
                                 ? withPriority(candidate, priority)

@@ -2,10 +2,10 @@ package io.fleetgate.rollout.explain;
 
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.resolution.Rejection;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.TargetResolution;
-import io.fleetgate.rollout.resolver.Candidate;
 import java.util.List;
 import java.util.Optional;
 

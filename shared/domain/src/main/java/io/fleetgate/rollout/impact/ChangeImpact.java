@@ -6,8 +6,8 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Deadline;
-import io.fleetgate.rollout.resolution.AffectedTargets;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
+import io.fleetgate.rollout.resolution.TargetsToResolve;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ public record ChangeImpact(Change change, ResolvedFleet base, ResolvedFleet over
      */
     public static SortedSet<ObjectKey> reach(ResolvedFleet base, ResolvedFleet overlay, Change change) {
         Deadline deadline = LOOKED_UP.contains(change.kind()) ? Deadline.UNLIMITED : base.deadline();
-        return AffectedTargets.of(base.snapshot(), ChangeSet.of(change), overlay.snapshot(), deadline);
+        return TargetsToResolve.of(base.snapshot(), ChangeSet.of(change), overlay.snapshot(), deadline);
     }
 
     /** Computes the impact of a change on the given targets. */

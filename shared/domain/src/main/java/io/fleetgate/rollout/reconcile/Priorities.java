@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Gives each {@linkplain AffectedItems affected key} a priority, so that a small change does not wait for a large
+ * Gives each {@linkplain KeysToReconcile affected key} a priority, so that a small change does not wait for a large
  * rollout.
  */
 public final class Priorities {
@@ -30,7 +30,7 @@ public final class Priorities {
     }
 
     /**
-     * The keys of {@link AffectedItems#of}, with their priorities.
+     * The keys of {@link KeysToReconcile#of}, with their priorities.
      *
      * @throws io.fleetgate.core.store.UndecidableException if a kind is not synced
      */
@@ -57,7 +57,7 @@ public final class Priorities {
     }
 
     private void add(Snapshot before, List<Change> changes, Priority priority) {
-        Set<ObjectId> affected = AffectedItems.of(before, new ChangeSet(changes), after);
+        Set<ObjectId> affected = KeysToReconcile.of(before, new ChangeSet(changes), after);
         boolean isRollout = affected.stream().filter(Priorities::isTarget).count() > FEW_TARGETS;
         for (Change change : changes) {
             put(WorkItems.of(change.after()), priority);

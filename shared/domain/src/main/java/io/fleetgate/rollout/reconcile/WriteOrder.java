@@ -129,7 +129,7 @@ final class WriteOrder {
     }
 
     private boolean isTerminatingWithTasks(ObjectKey target) {
-        return isTerminating(SolarKinds.TARGET, target) && TargetDependents.haveTasks(snapshot, target);
+        return isTerminating(SolarKinds.TARGET, target) && TargetCleanup.hasTasks(snapshot, target);
     }
 
     private boolean isTerminating(Kind<?> kind, ObjectKey key) {

@@ -3,8 +3,8 @@ package io.fleetgate.rollout.resolution;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.text.PrintableText;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Loss;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.Loss;
 import java.util.Optional;
 import java.util.stream.Collectors;
 

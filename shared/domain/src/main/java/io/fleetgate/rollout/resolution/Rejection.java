@@ -1,7 +1,7 @@
 package io.fleetgate.rollout.resolution;
 
 import io.fleetgate.core.object.ObjectKey;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.Optional;
 
 /**

@@ -6,7 +6,7 @@ import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.ResourceAccess;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Change;
-import io.fleetgate.rollout.resolver.ReleaseContent;
+import io.fleetgate.rollout.conflict.ReleaseContent;
 
 /** Reads what a Release installs from the Release and its ComponentVersion. */
 public final class ReleaseContents {

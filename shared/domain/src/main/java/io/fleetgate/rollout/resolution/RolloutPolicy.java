@@ -1,6 +1,6 @@
 package io.fleetgate.rollout.resolution;
 
-import io.fleetgate.rollout.resolver.Fallback;
+import io.fleetgate.rollout.conflict.Fallback;
 
 /**
  * The rollout settings of an installation. The webhook and the operator need the same settings, or previews will be

@@ -2,7 +2,7 @@ package io.fleetgate.rollout.resolution;
 
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.text.PrintableText;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

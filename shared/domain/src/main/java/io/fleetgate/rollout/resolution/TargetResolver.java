@@ -6,12 +6,12 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.binding.EffectiveBinding;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ConflictResolver;
+import io.fleetgate.rollout.conflict.Fallback;
+import io.fleetgate.rollout.conflict.Winners;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.resolution.ReleaseCandidates.Eligibility;
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Fallback;
-import io.fleetgate.rollout.resolver.ReleaseResolver;
-import io.fleetgate.rollout.resolver.Resolution;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,10 +43,10 @@ final class TargetResolver {
     }
 
     private TargetResolution outcome(Fallback fallback) {
-        Resolution resolution = ReleaseResolver.resolve(candidates, fallback);
-        resolution.losses().forEach(loss -> rejections.add(LossMessages.rejection(loss)));
+        Winners winners = ConflictResolver.resolve(candidates, fallback);
+        winners.losses().forEach(loss -> rejections.add(LossMessages.rejection(loss)));
         rejections.sort(Comparator.comparing(Rejection::binding));
-        return new TargetResolution(target, resolution.accepted(), List.copyOf(rejections));
+        return new TargetResolution(target, winners.accepted(), List.copyOf(rejections));
     }
 
     /** Checks the grant first, so that a tenant learns nothing about an object that it may not refer to. */

@@ -8,7 +8,7 @@ import static io.fleetgate.fixture.Yaml.target;
 import static io.fleetgate.fixture.Yaml.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.fleetgate.dryrun.plan;
 
 import io.fleetgate.fixture.Fleet;
-import io.fleetgate.rollout.resolver.Candidate;
+import io.fleetgate.rollout.conflict.Candidate;
 import java.util.List;
 import java.util.stream.Collectors;
 

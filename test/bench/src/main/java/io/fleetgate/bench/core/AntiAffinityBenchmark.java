@@ -1,9 +1,9 @@
 package io.fleetgate.bench.core;
 
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Fallback;
-import io.fleetgate.rollout.resolver.ReleaseResolver;
-import io.fleetgate.rollout.resolver.Resolution;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ConflictResolver;
+import io.fleetgate.rollout.conflict.Fallback;
+import io.fleetgate.rollout.conflict.Winners;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
@@ -25,7 +25,7 @@ public class AntiAffinityBenchmark {
     }
 
     @Benchmark
-    public Resolution resolve() {
-        return ReleaseResolver.resolve(candidates, Fallback.NONE);
+    public Winners resolve() {
+        return ConflictResolver.resolve(candidates, Fallback.NONE);
     }
 }

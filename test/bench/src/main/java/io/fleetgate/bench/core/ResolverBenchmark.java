@@ -1,9 +1,9 @@
 package io.fleetgate.bench.core;
 
-import io.fleetgate.rollout.resolver.Candidate;
-import io.fleetgate.rollout.resolver.Fallback;
-import io.fleetgate.rollout.resolver.ReleaseResolver;
-import io.fleetgate.rollout.resolver.Resolution;
+import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.conflict.ConflictResolver;
+import io.fleetgate.rollout.conflict.Fallback;
+import io.fleetgate.rollout.conflict.Winners;
 import java.util.List;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
@@ -17,18 +17,18 @@ public class ResolverBenchmark {
     private final List<Candidate> thousand = Candidates.competing(1_000, 200);
 
     @Benchmark
-    public Resolution distinctUniqueNames() {
-        return ReleaseResolver.resolve(distinct, Fallback.NONE);
+    public Winners distinctUniqueNames() {
+        return ConflictResolver.resolve(distinct, Fallback.NONE);
     }
 
     /** Five releases for each unique name. */
     @Benchmark
-    public Resolution aHundredUniqueNames() {
-        return ReleaseResolver.resolve(competing, Fallback.NONE);
+    public Winners aHundredUniqueNames() {
+        return ConflictResolver.resolve(competing, Fallback.NONE);
     }
 
     @Benchmark
-    public Resolution aThousandReleases() {
-        return ReleaseResolver.resolve(thousand, Fallback.NONE);
+    public Winners aThousandReleases() {
+        return ConflictResolver.resolve(thousand, Fallback.NONE);
     }
 }

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 /** What happens to a unique name whose winner is excluded by anti-affinity. */
 public enum Fallback {

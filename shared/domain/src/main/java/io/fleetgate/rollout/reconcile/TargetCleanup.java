@@ -10,15 +10,15 @@ import java.util.stream.Stream;
  * Finds the generated objects that must be deleted before their terminating target. Terminating dependents are not
  * waited for, because their deletion no longer needs the target.
  */
-final class TargetDependents {
-    private TargetDependents() {}
+final class TargetCleanup {
+    private TargetCleanup() {}
 
-    static boolean areThere(Snapshot snapshot, ObjectKey target) {
-        return haveTasks(snapshot, target)
+    static boolean isPending(Snapshot snapshot, ObjectKey target) {
+        return hasTasks(snapshot, target)
                 || isAnyWaitedFor(snapshot.lookup(RenderIndexes.BINDINGS_BY_TARGET, target).stream());
     }
 
-    static boolean haveTasks(Snapshot snapshot, ObjectKey target) {
+    static boolean hasTasks(Snapshot snapshot, ObjectKey target) {
         return isAnyWaitedFor(snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target).stream());
     }
 

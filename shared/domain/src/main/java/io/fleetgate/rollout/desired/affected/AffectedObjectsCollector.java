@@ -2,6 +2,7 @@ package io.fleetgate.rollout.desired.affected;
 
 import io.fleetgate.api.solar.ComponentVersionSpec;
 import io.fleetgate.api.solar.ProfileSpec;
+import io.fleetgate.api.solar.ReferenceGrantSpec;
 import io.fleetgate.api.solar.RegistryBindingSpec;
 import io.fleetgate.api.solar.ReleaseBindingSpec;
 import io.fleetgate.api.solar.ReleaseSpec;
@@ -28,10 +29,10 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Collects the objects whose finalizers, conditions or counts depend on a changed object. Targets whose resolution is
- * affected are collected elsewhere.
+ * Adds to {@link AffectedObjects} the objects of one snapshot whose finalizers, conditions, counts or charts depend on a
+ * changed object.
  */
-final class DependentObjects {
+final class AffectedObjectsCollector {
     private final Snapshot snapshot;
     private final AffectedObjects affected;
     private final Deadline deadline;
@@ -40,20 +41,53 @@ final class DependentObjects {
     /** A pair of namespaces. Many grants may name the same pair, which is processed once. */
     private record Crossing(String from, String to) {}
 
-    DependentObjects(Snapshot snapshot, AffectedObjects affected, Deadline deadline) {
+    AffectedObjectsCollector(Snapshot snapshot, AffectedObjects affected, Deadline deadline) {
         this.snapshot = snapshot;
         this.affected = affected;
         this.deadline = deadline;
     }
 
-    void ofTarget(FleetObject<TargetSpec> target) {
+    /** Adds a changed object and whatever depends on it. */
+    void ofChanged(FleetObject<?> object) {
+        Kind<?> kind = object.kind();
+        affected.objects().add(ObjectId.of(object));
+        if (kind.equals(SolarKinds.TARGET)) {
+            ofTarget(SolarKinds.TARGET.cast(object));
+        } else if (kind.equals(SolarKinds.RELEASE_BINDING)) {
+            ofBinding(SolarKinds.RELEASE_BINDING.cast(object));
+        } else if (kind.equals(SolarKinds.PROFILE)) {
+            ofProfile(SolarKinds.PROFILE.cast(object));
+        } else if (kind.equals(SolarKinds.RELEASE)) {
+            ofRelease(SolarKinds.RELEASE.cast(object));
+        } else if (kind.equals(SolarKinds.COMPONENT_VERSION)) {
+            ofComponentVersion(SolarKinds.COMPONENT_VERSION.cast(object));
+        } else if (kind.equals(SolarKinds.REGISTRY)) {
+            ofRegistry(object.key());
+        } else if (kind.equals(SolarKinds.REGISTRY_BINDING)) {
+            ofRegistryBinding(SolarKinds.REGISTRY_BINDING.cast(object));
+        } else if (kind.equals(SolarKinds.RENDER_TASK)) {
+            ofRenderTask(SolarKinds.RENDER_TASK.cast(object));
+        } else if (kind.equals(SolarKinds.RENDER_BINDING)) {
+            ofRenderBinding(SolarKinds.RENDER_BINDING.cast(object));
+        } else if (kind.equals(SolarKinds.RENDER_ARTIFACT)) {
+            ofRenderArtifact(object.key());
+        } else if (kind.equals(SolarKinds.REFERENCE_GRANT)) {
+            FleetObject<ReferenceGrantSpec> grant = SolarKinds.REFERENCE_GRANT.cast(object);
+            grant.spec().from().stream()
+                    .map(ReferenceGrantSpec.From::namespace)
+                    .distinct()
+                    .forEach(from -> ofCrossing(from, grant.namespace()));
+        }
+    }
+
+    private void ofTarget(FleetObject<TargetSpec> target) {
         addRegistry(References.registry(target));
         ProfileSelection.profiles(snapshot, target).forEach(match -> add(match.profile()));
         Referring.registryBindings(snapshot, target.key()).forEach(this::add);
         Referring.bindings(snapshot, target.key()).forEach(this::ofBinding);
     }
 
-    void ofBinding(FleetObject<ReleaseBindingSpec> binding) {
+    private void ofBinding(FleetObject<ReleaseBindingSpec> binding) {
         add(SolarKinds.RELEASE, References.release(binding));
         addComponentVersion(References.release(binding));
         Ownership.profileOf(binding).forEach(profile -> {
@@ -62,22 +96,22 @@ final class DependentObjects {
         });
     }
 
-    void ofProfile(FleetObject<ProfileSpec> profile) {
+    private void ofProfile(FleetObject<ProfileSpec> profile) {
         addRelease(profile);
         snapshot.lookup(RolloutIndexes.BINDINGS_BY_PROFILE, profile.key()).forEach(this::ofBinding);
     }
 
-    void ofRelease(FleetObject<ReleaseSpec> release) {
+    private void ofRelease(FleetObject<ReleaseSpec> release) {
         addComponentVersion(release);
         ProfileSelection.rollingOut(snapshot, release.key()).forEach(this::add);
     }
 
-    void ofComponentVersion(FleetObject<ComponentVersionSpec> version) {
+    private void ofComponentVersion(FleetObject<ComponentVersionSpec> version) {
         add(SolarKinds.COMPONENT, References.component(version));
         Referring.releases(snapshot, version.key()).forEach(this::add);
     }
 
-    void ofRegistry(ObjectKey registry) {
+    private void ofRegistry(ObjectKey registry) {
         Referring.targets(snapshot, registry)
                 .forEach(target -> affected.targets().add(target.key()));
         snapshot.lookup(RolloutIndexes.REGISTRY_BINDINGS_BY_REGISTRY, registry).forEach(binding -> {
@@ -87,12 +121,12 @@ final class DependentObjects {
         ofArtifactsIn(registry);
     }
 
-    void ofRegistryBinding(FleetObject<RegistryBindingSpec> binding) {
+    private void ofRegistryBinding(FleetObject<RegistryBindingSpec> binding) {
         affected.targets().add(References.boundTarget(binding));
         addRegistry(References.boundRegistry(binding));
     }
 
-    void ofRenderTask(FleetObject<RenderTaskSpec> task) {
+    private void ofRenderTask(FleetObject<RenderTaskSpec> task) {
         affected.targets().addAll(RenderIndexes.owningTarget(task));
         RenderIndexes.artifacts(task).forEach(artifact -> add(SolarKinds.RENDER_ARTIFACT, artifact));
         if (!TaskName.isOfItsOwner(task)) {
@@ -109,7 +143,7 @@ final class DependentObjects {
         }
     }
 
-    void ofRenderBinding(FleetObject<RenderBindingSpec> binding) {
+    private void ofRenderBinding(FleetObject<RenderBindingSpec> binding) {
         affected.targets().addAll(RenderIndexes.boundFor(binding));
         add(SolarKinds.RENDER_ARTIFACT, RenderIndexes.artifact(binding));
     }
@@ -121,7 +155,7 @@ final class DependentObjects {
     }
 
     /** Adds every target that pushes or binds an artifact. */
-    void ofRenderArtifact(ObjectKey artifact) {
+    private void ofRenderArtifact(ObjectKey artifact) {
         snapshot.lookup(RenderIndexes.TASKS_BY_ARTIFACT, artifact)
                 .forEach(task -> affected.targets().addAll(RenderIndexes.owningTarget(task)));
         snapshot.lookup(RenderIndexes.BINDINGS_BY_ARTIFACT, artifact)
@@ -129,7 +163,7 @@ final class DependentObjects {
     }
 
     /** Adds the objects with references from one namespace to another, which a grant may permit. */
-    void ofCrossing(String from, String to) {
+    private void ofCrossing(String from, String to) {
         if (crossings.add(new Crossing(from, to))) {
             addCrossing(from, to);
         }

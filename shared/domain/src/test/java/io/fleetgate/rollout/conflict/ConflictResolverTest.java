@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReleaseResolverTest {
+class ConflictResolverTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
@@ -38,15 +38,15 @@ class ReleaseResolverTest {
             a rule that matches nothing is idle | ns/a(a 0; aa c=none)                                            | ns/a          | -
             """)
     void resolves(String rule, String candidates, String accepted, String losses) {
-        Resolution resolution = ReleaseResolver.resolve(Candidates.parse(candidates), Fallback.NONE);
+        Winners winners = ConflictResolver.resolve(Candidates.parse(candidates), Fallback.NONE);
 
-        assertThat(names(resolution)).as(rule).isEqualTo(accepted == null ? "" : accepted);
-        assertThat(losses(resolution)).as(rule).isEqualTo(losses == null ? "" : losses.replace(" -", ""));
+        assertThat(names(winners)).as(rule).isEqualTo(accepted == null ? "" : accepted);
+        assertThat(losses(winners)).as(rule).isEqualTo(losses == null ? "" : losses.replace(" -", ""));
     }
 
     @Test
     void nothingBoundResolvesToNothing() {
-        assertThat(ReleaseResolver.resolve(List.of(), Fallback.NONE)).isEqualTo(new Resolution(List.of(), List.of()));
+        assertThat(ConflictResolver.resolve(List.of(), Fallback.NONE)).isEqualTo(new Winners(List.of(), List.of()));
     }
 
     @Test
@@ -54,23 +54,23 @@ class ReleaseResolverTest {
         Random random = new Random(4);
         for (int round = 0; round < Rounds.of(200, 2_000); round++) {
             List<Candidate> candidates = RandomCandidates.of(random, 8);
-            Resolution expected = ReleaseResolver.resolve(candidates, Fallback.NONE);
+            Winners expected = ConflictResolver.resolve(candidates, Fallback.NONE);
 
             List<Candidate> shuffled = new ArrayList<>(candidates);
             Collections.shuffle(shuffled, random);
 
-            assertThat(ReleaseResolver.resolve(shuffled, Fallback.NONE)).isEqualTo(expected);
+            assertThat(ConflictResolver.resolve(shuffled, Fallback.NONE)).isEqualTo(expected);
         }
     }
 
-    private static String names(Resolution resolution) {
-        return resolution.accepted().stream()
+    private static String names(Winners winners) {
+        return winners.accepted().stream()
                 .map(candidate -> candidate.binding().toString())
                 .collect(Collectors.joining(" "));
     }
 
-    private static String losses(Resolution resolution) {
-        return resolution.losses().stream().map(ReleaseResolverTest::loss).collect(Collectors.joining(", "));
+    private static String losses(Winners winners) {
+        return winners.losses().stream().map(ConflictResolverTest::loss).collect(Collectors.joining(", "));
     }
 
     private static String loss(Loss loss) {

@@ -3,6 +3,6 @@
  * anti-affinity in both directions. A pure function of the candidates that does not use the store.
  */
 @NullMarked
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import org.jspecify.annotations.NullMarked;

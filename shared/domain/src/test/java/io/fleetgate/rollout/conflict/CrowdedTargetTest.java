@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,9 +18,9 @@ class CrowdedTargetTest {
         for (int seed = 0; seed < Rounds.of(5, 50); seed++) {
             List<Candidate> candidates = candidates(new Random(seed));
 
-            Resolution resolution = ReleaseResolver.resolve(candidates, Fallback.NONE);
+            Winners winners = ConflictResolver.resolve(candidates, Fallback.NONE);
 
-            assertThat(resolution.accepted()).as("seed %d", seed).isEqualTo(compareAll(candidates));
+            assertThat(winners.accepted()).as("seed %d", seed).isEqualTo(compareAll(candidates));
         }
     }
 

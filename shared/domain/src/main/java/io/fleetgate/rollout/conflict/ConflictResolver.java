@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,11 +12,11 @@ import java.util.Map;
  * in order. If anti-affinity excludes a winner, the candidates that lost to it stay rejected, unless the {@linkplain
  * Fallback#RUNNER_UP fallback} is enabled.
  */
-public final class ReleaseResolver {
-    private ReleaseResolver() {}
+public final class ConflictResolver {
+    private ConflictResolver() {}
 
     /** Resolves candidates. The result does not depend on their order. */
-    public static Resolution resolve(Collection<Candidate> candidates, Fallback fallback) {
+    public static Winners resolve(Collection<Candidate> candidates, Fallback fallback) {
         List<Candidate> winnerFirst = new ArrayList<>(candidates);
         winnerFirst.sort(Candidate.WINNER_FIRST);
         return switch (fallback) {
@@ -25,7 +25,7 @@ public final class ReleaseResolver {
         };
     }
 
-    private static Resolution resolveWinners(List<Candidate> candidates) {
+    private static Winners resolveWinners(List<Candidate> candidates) {
         List<Loss> losses = new ArrayList<>();
         Map<String, Candidate> winners = LinkedHashMap.newLinkedHashMap(candidates.size());
         for (Candidate candidate : candidates) {
@@ -41,11 +41,11 @@ public final class ReleaseResolver {
                 losses.add(loss);
             }
         }
-        return new Resolution(antiAffinity.accepted(), List.copyOf(losses));
+        return new Winners(antiAffinity.accepted(), List.copyOf(losses));
     }
 
     /** One pass in priority order. A candidate loses if an accepted one already has its unique name. */
-    private static Resolution resolveAll(List<Candidate> candidates) {
+    private static Winners resolveAll(List<Candidate> candidates) {
         List<Loss> losses = new ArrayList<>();
         Map<String, Candidate> holders = new HashMap<>();
         AntiAffinity antiAffinity = new AntiAffinity(candidates);
@@ -59,7 +59,7 @@ public final class ReleaseResolver {
                 losses.add(loss);
             }
         }
-        return new Resolution(antiAffinity.accepted(), List.copyOf(losses));
+        return new Winners(antiAffinity.accepted(), List.copyOf(losses));
     }
 
     private static Loss lostTo(Candidate winner, Candidate loser) {

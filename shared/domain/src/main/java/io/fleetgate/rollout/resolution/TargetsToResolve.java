@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * Finds the targets that a change set can affect, before or after it is applied. All other targets resolve as before,
  * so the cost of a preview depends on the change and not on the size of the fleet.
  */
-public final class AffectedTargets {
+public final class TargetsToResolve {
     private final Snapshot snapshot;
     private final Deadline deadline;
     private final SortedSet<ObjectKey> targets = new TreeSet<>();
@@ -38,7 +38,7 @@ public final class AffectedTargets {
     /** A pair of namespaces. Many grants may name the same pair, which is processed once. */
     private record Crossing(String from, String to) {}
 
-    private AffectedTargets(Snapshot snapshot, Deadline deadline) {
+    private TargetsToResolve(Snapshot snapshot, Deadline deadline) {
         this.snapshot = snapshot;
         this.deadline = deadline;
     }
@@ -50,8 +50,8 @@ public final class AffectedTargets {
      * @throws io.fleetgate.core.store.UndecidableException if the deadline passes
      */
     public static SortedSet<ObjectKey> of(Snapshot before, ChangeSet changes, Snapshot after, Deadline deadline) {
-        AffectedTargets was = new AffectedTargets(before, deadline);
-        AffectedTargets is = new AffectedTargets(after, deadline);
+        TargetsToResolve was = new TargetsToResolve(before, deadline);
+        TargetsToResolve is = new TargetsToResolve(after, deadline);
         for (Change change : changes.changes()) {
             deadline.check();
             switch (change) {
@@ -69,7 +69,7 @@ public final class AffectedTargets {
 
     /** The targets that depend on one object, sorted by key. */
     public static SortedSet<ObjectKey> of(Snapshot snapshot, FleetObject<?> object) {
-        AffectedTargets is = new AffectedTargets(snapshot, Deadline.UNLIMITED);
+        TargetsToResolve is = new TargetsToResolve(snapshot, Deadline.UNLIMITED);
         is.add(object);
         return is.targets;
     }

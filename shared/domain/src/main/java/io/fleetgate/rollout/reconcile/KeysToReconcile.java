@@ -25,12 +25,12 @@ import java.util.Set;
  * Maps a change to the {@linkplain WorkItems reconcile keys} that it affects: those whose desired state may change, and
  * those whose writes wait for it.
  */
-public final class AffectedItems {
+public final class KeysToReconcile {
     private final Snapshot before;
     private final Snapshot after;
-    private final Set<ObjectId> items = new LinkedHashSet<>();
+    private final Set<ObjectId> keys = new LinkedHashSet<>();
 
-    private AffectedItems(Snapshot before, Snapshot after) {
+    private KeysToReconcile(Snapshot before, Snapshot after) {
         this.before = before;
         this.after = after;
     }
@@ -44,29 +44,29 @@ public final class AffectedItems {
      * @throws io.fleetgate.core.store.UndecidableException if a kind is not synced
      */
     public static Set<ObjectId> of(Snapshot before, ChangeSet changes, Snapshot after) {
-        AffectedItems affected = new AffectedItems(before.readable(), after.readable());
+        KeysToReconcile found = new KeysToReconcile(before.readable(), after.readable());
         List<Change> relevant = new ArrayList<>();
         for (Change change : changes.changes()) {
-            affected.items.add(WorkItems.of(change.after()));
+            found.keys.add(WorkItems.of(change.after()));
             if (!StatusReport.isAllOf(change)) {
                 relevant.add(change);
             }
         }
-        affected.addReached(new ChangeSet(relevant));
-        relevant.forEach(change -> affected.addWaiting(change.after()));
-        return affected.items;
+        found.addAffected(new ChangeSet(relevant));
+        relevant.forEach(change -> found.addWaiting(change.after()));
+        return found.keys;
     }
 
-    private void addReached(ChangeSet relevant) {
-        AffectedObjects reach = AffectedObjects.of(before, relevant, after, Deadline.UNLIMITED);
-        for (ObjectKey target : reach.targets()) {
-            items.add(WorkItems.ofTarget(target));
+    private void addAffected(ChangeSet relevant) {
+        AffectedObjects affected = AffectedObjects.of(before, relevant, after, Deadline.UNLIMITED);
+        for (ObjectKey target : affected.targets()) {
+            keys.add(WorkItems.ofTarget(target));
             addCharts(before, target);
             addCharts(after, target);
         }
-        for (ObjectId id : reach.objects()) {
+        for (ObjectId id : affected.objects()) {
             if (!WorkItems.mayBelongToTarget(id.kind())) {
-                items.add(id); // the other kinds are reconciled with their target
+                keys.add(id); // the other kinds are reconciled with their target
             }
         }
     }
@@ -74,10 +74,10 @@ public final class AffectedItems {
     /** Adds the artifacts of a target, which may gain or lose a binding. */
     private void addCharts(Snapshot snapshot, ObjectKey target) {
         for (FleetObject<?> task : snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target)) {
-            WorkItems.charts(task).forEach(items::add);
+            WorkItems.charts(task).forEach(keys::add);
         }
         for (FleetObject<?> binding : snapshot.lookup(RenderIndexes.BINDINGS_BY_TARGET, target)) {
-            WorkItems.charts(binding).forEach(items::add);
+            WorkItems.charts(binding).forEach(keys::add);
         }
     }
 
@@ -87,23 +87,23 @@ public final class AffectedItems {
     private void addWaiting(FleetObject<?> object) {
         if (object.kind().equals(SolarKinds.COMPONENT)) {
             for (FleetObject<?> version : after.lookup(RolloutIndexes.COMPONENT_VERSIONS_BY_COMPONENT, object.key())) {
-                items.add(WorkItems.of(version));
+                keys.add(WorkItems.of(version));
             }
         }
         if (object.kind().equals(SolarKinds.RENDER_ARTIFACT)) {
             addRegistries(SolarKinds.RENDER_ARTIFACT.cast(object));
         }
-        owner(object).flatMap(ProtectedObjects::by).ifPresent(items::add);
+        owner(object).flatMap(ProtectedObjects::by).ifPresent(keys::add);
     }
 
     /** Adds the Registries that may be waiting for the artifact's tag to be deleted. */
     private void addRegistries(FleetObject<RenderArtifactSpec> artifact) {
         ObjectKey named = References.artifactRegistry(artifact);
         if (!named.name().isEmpty()) {
-            items.add(new ObjectId(SolarKinds.REGISTRY, named));
+            keys.add(new ObjectId(SolarKinds.REGISTRY, named));
         } else {
             after.inNamespace(SolarKinds.REGISTRY, artifact.namespace())
-                    .forEach(registry -> items.add(ObjectId.of(registry)));
+                    .forEach(registry -> keys.add(ObjectId.of(registry)));
         }
     }
 

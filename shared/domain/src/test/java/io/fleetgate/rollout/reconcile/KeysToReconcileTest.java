@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests which keys a change enqueues. */
-class AffectedItemsTest {
+class KeysToReconcileTest {
     @Test
     void statusUpdateAffectsOnlyItsOwnKey() {
         assertThat(affected(Yaml.profile("fleet/base", "a", "{matchLabels: {env: prod}}")
@@ -57,7 +57,7 @@ class AffectedItemsTest {
                 .orElseThrow();
         Snapshot after = BoundFleet.SNAPSHOT.without(SolarKinds.RELEASE_BINDING, binding.key());
 
-        assertThat(AffectedItems.of(BoundFleet.SNAPSHOT, ChangeSet.of(new Change.Delete(binding)), after))
+        assertThat(KeysToReconcile.of(BoundFleet.SNAPSHOT, ChangeSet.of(new Change.Delete(binding)), after))
                 .extracting(Object::toString)
                 .contains("Target fleet/berlin", "Profile fleet/base", "Release fleet/a");
     }
@@ -70,7 +70,7 @@ class AffectedItemsTest {
                 .orElseThrow();
         Snapshot after = before.without(SolarKinds.RELEASE_BINDING, binding.key());
 
-        assertThat(AffectedItems.of(before, ChangeSet.of(new Change.Delete(binding)), after))
+        assertThat(KeysToReconcile.of(before, ChangeSet.of(new Change.Delete(binding)), after))
                 .extracting(Object::toString)
                 .contains("Release fleet/other");
     }
@@ -79,7 +79,7 @@ class AffectedItemsTest {
         FleetObject<?> after = Fleet.object(yaml);
         FleetObject<?> before =
                 BoundFleet.SNAPSHOT.find(after.kind(), after.key()).orElseThrow();
-        return AffectedItems.of(
+        return KeysToReconcile.of(
                         BoundFleet.SNAPSHOT,
                         ChangeSet.of(new Change.Update(before, after)),
                         BoundFleet.SNAPSHOT.with(after))

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import io.fleetgate.core.problem.Problem;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.resolver;
+package io.fleetgate.rollout.conflict;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.api.solar.LabelSelector;
