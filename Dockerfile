@@ -6,6 +6,8 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 RUN apt-get update && apt-get install --yes --no-install-recommends curl make
 WORKDIR /src
 COPY . .
+# The build context has no .git. Pass --build-arg FLEETGATE_COMMIT="$(deploy/commit)", or --version prints "commit unknown".
+ARG FLEETGATE_COMMIT
 RUN make image && chmod -R a+rX deploy/image/target/root && chmod 1777 deploy/image/target/root/tmp
 
 # The same settings as in deploy/image/pom.xml.

@@ -2,7 +2,7 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help demo serve playground test crash-points gotest fuzz e2e plan-accuracy preview-deed rotation-soak bench bench-push bench-plan crds manifests image dist release install format lint verify clean jdk go
+.PHONY: help demo serve playground test crash-points gotest fuzz e2e plan-accuracy preview-deed rotation-soak bench bench-push bench-plan crds manifests image dist version release install format lint verify clean jdk go
 
 export JAVA_HOME := $(shell deploy/launcher/find-jdk javac 2>/dev/null)
 # A build is too short for the optimizing compiler, which would take a core away from it.
@@ -11,6 +11,7 @@ export MAVEN_OPTS
 MVN := mvn -B -ntp
 # Some shells export NAME, so only the command line sets it.
 NAME :=
+COMMIT := $(shell deploy/commit)
 
 help: ## Show this list
 	@awk -F ':.*## ' '/^[a-z0-9-]+:.*## / {printf "  make %-13s %s\n", $$1, $$2}' Makefile
@@ -42,6 +43,7 @@ gotest: go ## Vet and test the benchmark's programs in Go (needs Go)
 
 fuzz: SECONDS = 60
 fuzz: jdk ## Fuzz templates, YAML and value escaping for SECONDS each
+	@rm -rf test/fuzz/target/lib
 	$(MVN) -q package -DskipTests -Pfuzz -pl test/fuzz -am
 	test/fuzz/run $(SECONDS)
 
@@ -92,6 +94,10 @@ image: dist ## Build the container image into deploy/image/target, without a con
 
 dist: dist/.built ## Build dist/bin and dist/lib
 
+version: VERSION :=
+version: ## Print the version, or set it everywhere with VERSION=1.2.3
+	@deploy/version $(VERSION)
+
 release: dist ## Package the programs and the chart, with checksums, into target/release
 	@deploy/release
 
@@ -102,11 +108,15 @@ install: dist ## Install the programs below PREFIX (default: /usr/local); honour
 	tar -C dist -cf - bin lib | tar -C "$(DESTDIR)$(PREFIX)/lib/fleetgate" --no-same-owner -xf -
 	for program in dist/bin/*; do ln -sf "../lib/fleetgate/bin/$${program##*/}" "$(DESTDIR)$(PREFIX)/bin/"; done
 
+# dist/.built holds the commit that the programs print, so another commit needs another build.
+ifneq ($(COMMIT),$(shell cat dist/.built 2>/dev/null))
+.PHONY: dist/.built
+endif
 dist/.built: $(shell find pom.xml shared certs webhook operator cli deploy docs/schemas docs/examples/changes \
   \( -path '*/target' -o -path '*/src/test' \) -prune -o -type f -print) | jdk
 	@echo "building dist/ (a minute on a fresh machine) ..." >&2
 	@deploy/dist
-	@touch $@
+	@echo '$(COMMIT)' >$@
 
 test/e2e/target/test.classpath: dist/.built test/e2e/pom.xml $(shell find test/e2e/src -type f)
 	@echo "compiling the e2e module ..." >&2

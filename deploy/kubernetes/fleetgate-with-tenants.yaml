@@ -762,7 +762,7 @@ spec:
             - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: operator}}}}
       containers:
         - name: operator
-          image: "fleetgate:0.1.0-SNAPSHOT"
+          image: "fleetgate:0.3.0"
           imagePullPolicy: IfNotPresent
           command:
             - /opt/fleetgate/jre/bin/java
@@ -828,7 +828,7 @@ spec:
             - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: provisioner}}}}
       containers:
         - name: provisioner
-          image: "fleetgate:0.1.0-SNAPSHOT"
+          image: "fleetgate:0.3.0"
           imagePullPolicy: IfNotPresent
           command:
             - /opt/fleetgate/jre/bin/java
@@ -891,7 +891,7 @@ spec:
             - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: webhook}}}}
       containers:
         - name: webhook
-          image: "fleetgate:0.1.0-SNAPSHOT"
+          image: "fleetgate:0.3.0"
           imagePullPolicy: IfNotPresent
           command:
             - /opt/fleetgate/jre/bin/java

@@ -529,7 +529,7 @@ spec:
             - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: operator}}}}
       containers:
         - name: operator
-          image: "fleetgate:0.1.0-SNAPSHOT"
+          image: "fleetgate:0.3.0"
           imagePullPolicy: IfNotPresent
           command:
             - /opt/fleetgate/jre/bin/java
@@ -595,7 +595,7 @@ spec:
             - {weight: 100, podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app.kubernetes.io/name: fleetgate, app.kubernetes.io/component: webhook}}}}
       containers:
         - name: webhook
-          image: "fleetgate:0.1.0-SNAPSHOT"
+          image: "fleetgate:0.3.0"
           imagePullPolicy: IfNotPresent
           command:
             - /opt/fleetgate/jre/bin/java

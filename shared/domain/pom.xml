@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.fleetgate</groupId>
     <artifactId>fleetgate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.3.0</version>
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>fleetgate-shared</artifactId>
