@@ -16,7 +16,6 @@ import io.fleetgate.rollout.impact.ChangeImpact;
 import io.fleetgate.rollout.impact.Reinstalls;
 import io.fleetgate.rollout.impact.Transition;
 import io.fleetgate.rollout.resolution.ChangePredicate;
-import io.fleetgate.rollout.resolution.ReleaseContents;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.rules.SolarRules;
 import io.fleetgate.templates.rules.ConfigRules;
@@ -91,7 +90,7 @@ public final class AdmissionRules {
         LazyImpact impact = new LazyImpact(base, alone, together, change);
         if (ChangePredicate.isPossible(change)) {
             evaluation.impact(impact, blastRadius);
-        } else if (ReleaseContents.mayChange(change)) {
+        } else if (ChangePredicate.mayChangeContent(change)) {
             evaluation.contentChange(impact);
         } else if (change.kind().equals(OpenBaoKinds.TENANT)) {
             evaluation.checkWithSeverity(

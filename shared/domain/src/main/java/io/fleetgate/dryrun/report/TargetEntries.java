@@ -11,8 +11,8 @@ import io.fleetgate.rollout.change.ReleaseChange;
 import io.fleetgate.rollout.change.Rollout;
 import io.fleetgate.rollout.change.TargetChange;
 import io.fleetgate.rollout.chart.DeliveryChange;
-import io.fleetgate.rollout.chart.task.CanonicalJson;
 import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.content.CanonicalJson;
 import io.fleetgate.rollout.resolution.RejectionReason;
 import io.fleetgate.rollout.resolution.TargetResolution;
 import java.util.ArrayList;
@@ -146,8 +146,8 @@ final class TargetEntries {
         if (!(change instanceof ReleaseChange.Switch each && each.aspects().contains(Aspect.RELEASE))) {
             return "";
         }
-        JsonNode old = each.from().content().values();
-        JsonNode next = each.to().content().values();
+        JsonNode old = each.from().content().settings().values();
+        JsonNode next = each.to().content().settings().values();
         return FirstFew.of(
                 Entry.NAMES,
                 Stream.concat(old.propertyStream(), next.propertyStream())

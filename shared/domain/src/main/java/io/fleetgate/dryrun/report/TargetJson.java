@@ -3,7 +3,6 @@ package io.fleetgate.dryrun.report;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.dryrun.plan.TargetPlan;
-import io.fleetgate.rollout.change.Aspect;
 import io.fleetgate.rollout.change.ReleaseChange;
 import io.fleetgate.rollout.change.Rollout;
 import io.fleetgate.rollout.chart.DeliveryChange;
@@ -59,7 +58,7 @@ final class TargetJson {
         change.before().ifPresent(old -> node.set("from", release(old)));
         change.after().ifPresent(next -> node.set("to", release(next)));
         if (change instanceof ReleaseChange.Switch each) {
-            each.aspects().stream().map(Aspect::wireName).forEach(node.putArray("changed")::add);
+            each.changed().forEach(node.putArray("changed")::add);
             node.put("downgrade", each.isDowngrade());
         }
         return node;

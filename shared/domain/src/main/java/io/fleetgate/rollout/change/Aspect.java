@@ -1,18 +1,15 @@
 package io.fleetgate.rollout.change;
 
 import io.fleetgate.rollout.chart.name.RegistryAddress;
-import io.fleetgate.rollout.chart.task.CanonicalJson;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseContent;
 
-/** A part of what a target runs under a unique name. */
+/** What can differ between two winners of a unique name, apart from their settings. */
 public enum Aspect {
     RELEASE("release"),
     COMPONENT("component"),
     VERSION("version"),
-    CHART("chart"),
-    VALUES("values"),
-    TARGET_NAMESPACE("targetNamespace");
+    CHART("chart");
 
     private final String wireName;
 
@@ -33,11 +30,6 @@ public enum Aspect {
             case COMPONENT -> knowsBoth && !old.component().equals(next.component());
             case VERSION -> !old.version().equals(next.version());
             case CHART -> knowsBoth && !isSameSource(old.chart(), next.chart());
-            case VALUES ->
-                !CanonicalJson.areEqual(old.values(), next.values())
-                        || (knowsBoth
-                                && !old.chart().defaults().equals(next.chart().defaults()));
-            case TARGET_NAMESPACE -> !old.targetNamespace().equals(next.targetNamespace());
         };
     }
 

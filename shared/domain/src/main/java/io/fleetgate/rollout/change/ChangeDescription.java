@@ -4,10 +4,10 @@ import io.fleetgate.core.text.Count;
 import io.fleetgate.core.text.PrintableText;
 import io.fleetgate.rollout.chart.name.RegistryAddress;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,8 +24,6 @@ public record ChangeDescription(TargetChange type, boolean isDowngrade, String s
             .thenComparing(outcome -> !outcome.isDowngrade())
             .thenComparing(ChangeDescription::subject)
             .thenComparing(ChangeDescription::remarks);
-
-    private static final Set<Aspect> SETTINGS = Set.of(Aspect.COMPONENT, Aspect.CHART, Aspect.TARGET_NAMESPACE);
 
     /** Describes a change. The text contains no Helm values. */
     public static ChangeDescription of(ReleaseChange change) {
@@ -67,8 +65,9 @@ public record ChangeDescription(TargetChange type, boolean isDowngrade, String s
     }
 
     private static List<String> details(ReleaseChange.Switch change) {
-        return change.aspects().stream()
-                .map(aspect -> detail(aspect, change))
+        return Stream.concat(
+                        change.aspects().stream().map(aspect -> detail(aspect, change)),
+                        change.settings().stream().map(setting -> detail(setting, change)))
                 .filter(text -> !text.isEmpty())
                 .toList();
     }
@@ -76,27 +75,37 @@ public record ChangeDescription(TargetChange type, boolean isDowngrade, String s
     private static String detail(Aspect aspect, ReleaseChange.Switch change) {
         ReleaseContent old = change.from().content();
         ReleaseContent next = change.to().content();
-        // Admission does not know whether the caller may read the Release of another namespace.
-        if (SETTINGS.contains(aspect)
-                && !change.from()
-                        .release()
-                        .namespace()
-                        .equals(change.to().release().namespace())) {
-            return aspect == Aspect.CHART && chart(old, next).isEmpty() ? "" : aspect.wireName() + " changes";
-        }
         return switch (aspect) {
-            case RELEASE -> change.aspects().size() == 1 ? "same content from another Release" : "";
-            case COMPONENT -> "component " + arrow(old.component(), next.component());
+            case RELEASE -> change.changed().size() == 1 ? "same content from another Release" : "";
+            case COMPONENT ->
+                "component " + (crossesNamespaces(change) ? "changes" : arrow(old.component(), next.component()));
             case VERSION ->
                 change.aspects().contains(Aspect.CHART)
                                 || old.chart().repository().isEmpty()
                                 || next.chart().repository().isEmpty()
                         ? ""
                         : "same chart";
-            case CHART -> change.aspects().contains(Aspect.COMPONENT) ? "" : chart(old, next);
-            case VALUES -> "values change";
-            case TARGET_NAMESPACE -> "targetNamespace " + arrow(old.targetNamespace(), next.targetNamespace());
+            case CHART -> {
+                String chart = chart(old, next);
+                if (crossesNamespaces(change)) {
+                    yield chart.isEmpty() ? "" : "chart changes";
+                }
+                yield change.aspects().contains(Aspect.COMPONENT) ? "" : chart;
+            }
         };
+    }
+
+    /** Prints only strings. Any other setting can be large or hold secrets. */
+    private static String detail(ReleaseSettings.Difference setting, ReleaseChange.Switch change) {
+        if (setting.from() instanceof String old && setting.to() instanceof String next && !crossesNamespaces(change)) {
+            return setting.field() + " " + arrow(old, next);
+        }
+        return setting.field() + (setting.field().equals(ReleaseSettings.VALUES) ? " change" : " changes");
+    }
+
+    /** Admission does not know whether the caller may read the Release of another namespace. */
+    private static boolean crossesNamespaces(ReleaseChange.Switch change) {
+        return !change.from().release().namespace().equals(change.to().release().namespace());
     }
 
     /** Omits a new chart tag that equals the new version. */

@@ -2,7 +2,8 @@ package io.fleetgate.rollout.change;
 
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import io.fleetgate.rollout.resolution.TargetResolution;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,18 +27,28 @@ public sealed interface ReleaseChange {
     /**
      * The unique name stays, with another Release or other content.
      *
-     * @param aspects what differs, in the order of the enum
+     * @param aspects in the order of the enum
      */
-    record Switch(Candidate from, Candidate to, List<Aspect> aspects) implements ReleaseChange {
+    record Switch(Candidate from, Candidate to, List<Aspect> aspects, List<ReleaseSettings.Difference> settings)
+            implements ReleaseChange {
 
-        /** Compares two candidates for one unique name. The aspects are empty if they install the same. */
+        /** Compares two candidates for one unique name. Both lists are empty if nothing differs. */
         public static Switch of(Candidate from, Candidate to) {
             return new Switch(
                     from,
                     to,
                     Stream.of(Aspect.values())
                             .filter(aspect -> aspect.differs(from, to))
-                            .toList());
+                            .toList(),
+                    from.content().settingsDifferences(to.content()));
+        }
+
+        /** The names of the aspects and settings that differ. */
+        public List<String> changed() {
+            return Stream.concat(
+                            aspects.stream().map(Aspect::wireName),
+                            settings.stream().map(ReleaseSettings.Difference::field))
+                    .toList();
         }
 
         /**
@@ -45,9 +56,10 @@ public sealed interface ReleaseChange {
          * unknown.
          */
         private boolean reachesTheTarget() {
-            return aspects.equals(List.of(Aspect.VERSION))
-                    ? to.content().chart().equals(ReleaseContent.Chart.UNKNOWN)
-                    : !aspects.isEmpty();
+            return !settings.isEmpty()
+                    || (aspects.equals(List.of(Aspect.VERSION))
+                            ? to.content().chart().equals(ReleaseContent.Chart.UNKNOWN)
+                            : !aspects.isEmpty());
         }
 
         /** Whether the same component gets an older version or an older chart. */

@@ -3,10 +3,10 @@ package io.fleetgate.rollout.change;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.text.Count;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -24,7 +24,7 @@ public record Rollout(ChangeDescription description, SortedMap<ObjectKey, Releas
         Map<ChangeDescription, SortedMap<ObjectKey, ReleaseChange>> groups =
                 new TreeMap<>(ChangeDescription.MOST_SEVERE_FIRST);
         changesByTarget.forEach((target, changes) -> changes.forEach(change -> {
-            List<Object> releases = identity(change);
+            List<Object> releases = List.of(identity(change.before()), identity(change.after()));
             ChangeDescription description = described.computeIfAbsent(releases, _ -> ChangeDescription.of(change));
             groups.computeIfAbsent(description, _ -> new TreeMap<>()).put(target, change);
         }));
@@ -33,24 +33,11 @@ public record Rollout(ChangeDescription description, SortedMap<ObjectKey, Releas
                 .toList();
     }
 
-    /** Changes with one identity have one description. Paused targets can run different content of one Release. */
-    private static List<Object> identity(ReleaseChange change) {
-        return List.of(
-                change.before().map(Rollout::identity),
-                change.after().map(Rollout::identity),
-                change instanceof ReleaseChange.Switch each ? each.aspects() : List.of());
-    }
-
-    /** Omits the values, which are costly to hash. */
-    private static List<Object> identity(Candidate candidate) {
-        ReleaseContent content = candidate.content();
-        return List.of(
-                candidate.release(),
-                candidate.uniqueName(),
-                content.component(),
-                content.version(),
-                content.chart(),
-                content.targetNamespace());
+    /** A description depends on the two candidates, but not on their bindings, which differ from target to target. */
+    private static List<Object> identity(Optional<Candidate> candidate) {
+        return candidate
+                .map(each -> List.<Object>of(each.release(), each.uniqueName(), each.content()))
+                .orElse(List.of());
     }
 
     /** Such as {@code kyverno 1.0.0 → 2.0.0 on 1,000 targets}. */

@@ -1,6 +1,5 @@
 package io.fleetgate.rollout.chart;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.ResolvedResourceAccess;
@@ -16,8 +15,8 @@ import io.fleetgate.rollout.chart.name.RenderNames;
 import io.fleetgate.rollout.chart.task.Conditions;
 import io.fleetgate.rollout.chart.task.TaskState;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
-import io.fleetgate.rollout.resolution.ReleaseContents;
+import io.fleetgate.rollout.content.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.ResolvedTarget;
 import io.fleetgate.rollout.resolution.TargetResolution;
@@ -116,26 +115,17 @@ public record PausedCharts(
     private static ReleaseContent content(
             Snapshot snapshot, ObjectKey release, ReleaseRendering rendering, Optional<Candidate> next) {
         ReleaseContent.Chart chart = entrypoint(rendering)
-                .map(each -> new ReleaseContent.Chart(
-                        each.repository(),
-                        each.tag(),
-                        each.insecure(),
-                        each.helm() == null ? "" : each.helm().valuesTemplate()))
+                .map(each -> ReleaseContent.Chart.of(each.repository(), each.tag(), each.insecure(), each.helm()))
                 .orElse(ReleaseContent.Chart.UNKNOWN);
         Matcher described = COMPONENT_VERSION.matcher(rendering.chart().description());
         ObjectKey key = described.matches() ? new ObjectKey(described.group(1), described.group(2)) : release;
         String version = snapshot.readable()
                 .find(SolarKinds.COMPONENT_VERSION, key)
-                .filter(found -> ReleaseContents.chart(found.spec()).tag().equals(chart.tag()))
-                .map(ReleaseContents::version)
+                .filter(found -> ReleaseContent.Chart.of(found.spec()).tag().equals(chart.tag()))
+                .map(ReleaseContent::versionOf)
                 .orElseGet(() -> next.filter(PausedCharts::hasOwnChartVersion).isPresent() ? UNKNOWN : chart.tag());
         return new ReleaseContent(
-                key,
-                rendering.input().component().name(),
-                version,
-                chart,
-                rendering.values(),
-                rendering.targetNamespace());
+                key, rendering.input().component().name(), version, chart, ReleaseSettings.of(rendering));
     }
 
     /** If an add-on numbers its charts separately, a chart's tag cannot be compared with its version. */
@@ -144,7 +134,7 @@ public record PausedCharts(
     }
 
     private static ReleaseContent unknown(ObjectKey release) {
-        return new ReleaseContent(release, "", UNKNOWN, ReleaseContent.Chart.UNKNOWN, MissingNode.getInstance(), "");
+        return new ReleaseContent(release, "", UNKNOWN, ReleaseContent.Chart.UNKNOWN, ReleaseSettings.NONE);
     }
 
     /** The application's chart in a release chart. */

@@ -15,8 +15,9 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.rollout.chart.artifact.Destination;
 import io.fleetgate.rollout.chart.name.RenderNames;
-import io.fleetgate.rollout.chart.task.CanonicalJson;
 import io.fleetgate.rollout.chart.task.TaskType;
+import io.fleetgate.rollout.content.CanonicalJson;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import java.util.Map;
 
 /** Builds the RenderTask specs of a target. */
@@ -33,12 +34,13 @@ record TaskSpecs(Destination destination) {
                 "Release " + release.key() + " of ComponentVersion " + version.key(),
                 tag,
                 tag);
-        return new ReleaseRendering(
-                chart,
-                new ReleaseRendering.Input(
-                        version.spec().componentRef(), resources, version.spec().entrypoint()),
-                release.spec().targetNamespace(),
-                absentIfNull(release.spec().values()));
+        return ReleaseSettings.of(release.spec())
+                .rendering(
+                        chart,
+                        new ReleaseRendering.Input(
+                                version.spec().componentRef(),
+                                resources,
+                                version.spec().entrypoint()));
     }
 
     /** The task that pushes the chart of a release. */

@@ -2,6 +2,7 @@ package io.fleetgate.rollout.conflict;
 
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.ParsedSelector;
+import io.fleetgate.rollout.content.ReleaseContent;
 import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,18 +1,20 @@
 package io.fleetgate.rollout.resolution;
 
+import io.fleetgate.api.solar.ComponentVersionSpec;
 import io.fleetgate.api.solar.ReleaseBindingSpec;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.store.Change;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import io.fleetgate.rollout.reference.References;
 import java.util.Objects;
 import java.util.Set;
 
 /**
- * Decides from a change alone whether it can affect which releases targets accept or run. Changes to annotations, release
- * values and finalizers cannot.
+ * Decides from a change alone whether it can affect which releases targets accept, or what those install.
+ * Changes to annotations and finalizers can do neither.
  *
  * <p>Changes to a terminating object are deliberately ignored too, although removing the last finalizer of a binding
  * does undeploy its release. That only completes a deletion that was validated when it was requested, and must never be
@@ -38,6 +40,19 @@ public final class ChangePredicate {
                         !before.isTerminating() && !after.isTerminating() && differs(before, after);
                     case Change.Delete(FleetObject<?> before) -> !before.isTerminating();
                 };
+    }
+
+    /** Whether a change can alter what a Release installs. */
+    public static boolean mayChangeContent(Change change) {
+        if (!(change instanceof Change.Update(FleetObject<?> before, FleetObject<?> after))
+                || before.isTerminating()
+                || after.isTerminating()) {
+            return false;
+        }
+        if (before.spec() instanceof ReleaseSpec old && after.spec() instanceof ReleaseSpec next) {
+            return !ReleaseSettings.of(old).equals(ReleaseSettings.of(next));
+        }
+        return after.spec() instanceof ComponentVersionSpec next && !next.equals(before.spec());
     }
 
     private static boolean differs(FleetObject<?> before, FleetObject<?> after) {

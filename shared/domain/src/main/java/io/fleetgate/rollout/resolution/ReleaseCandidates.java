@@ -9,7 +9,7 @@ import io.fleetgate.core.object.Part;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.binding.Selectors;
-import io.fleetgate.rollout.conflict.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ final class ReleaseCandidates {
         }
         return UniqueNames.effective(release, version.get())
                 .<Eligibility>map(name -> new Eligibility.Eligible(
-                        release, name, selectors.of(release.spec()), ReleaseContents.of(release, version.get())))
+                        release, name, selectors.of(release.spec()), ReleaseContent.of(release.spec(), version.get())))
                 .orElseGet(() -> new Eligibility.Excluded(
                         RejectionReason.NO_UNIQUE_NAME,
                         "neither Release " + release.key() + " nor the component of ComponentVersion " + key

@@ -11,6 +11,7 @@ import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.CelRule;
 import io.fleetgate.core.rule.KindRules;
 import io.fleetgate.core.rule.policy.Rule;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import io.fleetgate.rollout.reference.References;
 import java.util.List;
 import java.util.function.Consumer;
@@ -69,14 +70,13 @@ final class RenderRules {
     private static CelRule textsStay() {
         Stream<String> ofCharts = Stream.of("name", "description", "version", "appVersion")
                 .flatMap(field -> Stream.of("release.chart." + field, "bootstrap.chart." + field));
-        Stream<String> others = Stream.of(
-                "type",
-                "release.targetNamespace",
-                "release.input.component.name",
-                "release.input.entrypoint.resourceName",
-                "release.input.entrypoint.type");
+        Stream<String> ofRelease = Stream.concat(
+                        ReleaseSettings.stringFields().stream(),
+                        Stream.of("input.component.name", "input.entrypoint.resourceName", "input.entrypoint.type"))
+                .map(field -> "release." + field);
         return new CelRule(
-                Stream.concat(others, ofCharts)
+                Stream.of(Stream.of("type"), ofRelease, ofCharts)
+                        .flatMap(paths -> paths)
                         .map(path -> CelRule.text("spec." + path))
                         .map(text -> text + " == " + CelRule.before(text))
                         .collect(Collectors.joining(" && ")),

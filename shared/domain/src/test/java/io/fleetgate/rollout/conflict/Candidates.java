@@ -1,10 +1,11 @@
 package io.fleetgate.rollout.conflict;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.api.solar.LabelSelector;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.selector.SelectorParser;
+import io.fleetgate.rollout.content.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +19,7 @@ import java.util.Map;
 public final class Candidates {
 
     public static final ReleaseContent CONTENT = new ReleaseContent(
-            new ObjectKey("catalog", "app-1"),
-            "app",
-            "1.0.0",
-            ReleaseContent.Chart.UNKNOWN,
-            MissingNode.getInstance(),
-            "");
+            new ObjectKey("catalog", "app-1"), "app", "1.0.0", ReleaseContent.Chart.UNKNOWN, ReleaseSettings.NONE);
 
     private Candidates() {}
 

@@ -1,11 +1,11 @@
 package io.fleetgate.bench.core;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.fleetgate.rollout.content.ReleaseSettings;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.selector.SelectorParser;
 import io.fleetgate.rollout.conflict.Candidate;
-import io.fleetgate.rollout.conflict.ReleaseContent;
+import io.fleetgate.rollout.content.ReleaseContent;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -20,8 +20,7 @@ final class Candidates {
             "app",
             "1.0.0",
             ReleaseContent.Chart.UNKNOWN,
-            MissingNode.getInstance(),
-            "");
+            ReleaseSettings.NONE);
 
     private Candidates() {}
 

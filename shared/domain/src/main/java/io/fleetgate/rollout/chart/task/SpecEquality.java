@@ -1,10 +1,11 @@
 package io.fleetgate.rollout.chart.task;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.api.solar.BootstrapRendering;
 import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.RenderedChart;
+import io.fleetgate.rollout.content.CanonicalJson;
+import io.fleetgate.rollout.content.ReleaseSettings;
 
 /**
  * Decides whether two tasks render the same chart. Chart descriptions are ignored, so that rewording one does not
@@ -14,23 +15,29 @@ public final class SpecEquality {
     private SpecEquality() {}
 
     public static boolean areEqual(RenderTaskSpec a, RenderTaskSpec b) {
-        return withoutFreeParts(a).equals(withoutFreeParts(b))
-                && CanonicalJson.areEqual(a.release().values(), b.release().values())
-                && CanonicalJson.areEqual(
-                        a.bootstrap().input().userdata(), b.bootstrap().input().userdata());
+        return withoutInput(a).equals(withoutInput(b))
+                && areEqual(a.release(), b.release())
+                && areEqual(a.bootstrap(), b.bootstrap());
     }
 
     /** Whether two inputs give the same release chart. */
     public static boolean areEqual(ReleaseRendering a, ReleaseRendering b) {
-        return withoutFreeParts(a).equals(withoutFreeParts(b)) && CanonicalJson.areEqual(a.values(), b.values());
+        return withoutDescription(a.chart()).equals(withoutDescription(b.chart()))
+                && a.input().equals(b.input())
+                && ReleaseSettings.of(a).equals(ReleaseSettings.of(b));
     }
 
-    /** Drops descriptions and free-form JSON, so that record equality can compare the rest. */
-    private static RenderTaskSpec withoutFreeParts(RenderTaskSpec spec) {
+    private static boolean areEqual(BootstrapRendering a, BootstrapRendering b) {
+        return withoutDescription(a.chart()).equals(withoutDescription(b.chart()))
+                && a.input().releases().equals(b.input().releases())
+                && CanonicalJson.areEqual(a.input().userdata(), b.input().userdata());
+    }
+
+    private static RenderTaskSpec withoutInput(RenderTaskSpec spec) {
         return new RenderTaskSpec(
                 spec.type(),
-                withoutFreeParts(spec.release()),
-                withoutFreeParts(spec.bootstrap()),
+                ReleaseRendering.NONE,
+                BootstrapRendering.NONE,
                 spec.repository(),
                 spec.tag(),
                 spec.baseURL(),
@@ -40,20 +47,6 @@ public final class SpecEquality {
                 spec.ownerName(),
                 spec.ownerNamespace(),
                 spec.ownerKind());
-    }
-
-    private static ReleaseRendering withoutFreeParts(ReleaseRendering release) {
-        return new ReleaseRendering(
-                withoutDescription(release.chart()),
-                release.input(),
-                release.targetNamespace(),
-                MissingNode.getInstance());
-    }
-
-    private static BootstrapRendering withoutFreeParts(BootstrapRendering bootstrap) {
-        return new BootstrapRendering(
-                withoutDescription(bootstrap.chart()),
-                new BootstrapRendering.Input(bootstrap.input().releases(), MissingNode.getInstance()));
     }
 
     private static RenderedChart withoutDescription(RenderedChart chart) {

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.chart.task;
+package io.fleetgate.rollout.content;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NumericNode;

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.chart.task;
+package io.fleetgate.rollout.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
