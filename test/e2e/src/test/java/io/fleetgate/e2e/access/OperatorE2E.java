@@ -8,7 +8,9 @@ import io.fleetgate.e2e.controlplane.ControlPlane;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Installation;
 import io.fleetgate.e2e.installation.InstallationExtension;
+import io.fleetgate.e2e.process.Poll;
 import java.io.IOException;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -30,7 +32,7 @@ class OperatorE2E {
     void operatorUsesItsServiceAccountBecomesReadyAndWritesOnlyInItsNamespaces()
             throws IOException, InterruptedException {
         var empty = installation.newNamespace("empty");
-        var before = auditLog.writesOf(USER).size();
+        var start = Instant.now();
 
         try (var operator =
                 FleetgateProcess.start(controlPlane, OPERATOR, "operator", "--namespaces=" + empty.name())) {
@@ -40,8 +42,9 @@ class OperatorE2E {
             assertThat(operator.stop()).isZero();
         }
 
-        assertThat(auditLog.writesOf(USER).stream().skip(before))
+        Poll.untilAsserted(() -> assertThat(auditLog.writesOf(USER))
+                .filteredOn(entry -> entry.received().isAfter(start))
                 .isNotEmpty()
-                .allMatch(entry -> entry.resource().equals("leases"));
+                .allMatch(entry -> entry.resource().equals("leases")));
     }
 }

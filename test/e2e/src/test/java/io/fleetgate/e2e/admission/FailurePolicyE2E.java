@@ -34,11 +34,6 @@ class FailurePolicyE2E {
         var updated = refusing.kubectl("label", ALL_KINDS, "--all", "touched=yes");
         var deleted = refusing.kubectl("delete", ALL_KINDS, "--all", "--wait=false");
         var ignored = ignoring.apply(oneOfEachKind("ignored"));
-        // A later test's operator must be able to write these objects.
-        installation
-                .controlPlane()
-                .kubectl("delete", "validatingwebhookconfiguration", refusing.name(), ignoring.name())
-                .output();
 
         for (var refused : List.of(created, updated, deleted)) {
             assertThat(refused.stderr().split(CALL_FAILED)).as(refused.stderr()).hasSize(NUMBER_OF_KINDS + 1);

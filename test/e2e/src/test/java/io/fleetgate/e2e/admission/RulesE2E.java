@@ -44,8 +44,9 @@ class RulesE2E {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException, InterruptedException {
         webhook.close();
+        system.kubectl("delete", "configmap", CONFIG_MAP, "--ignore-not-found").output();
     }
 
     @Test

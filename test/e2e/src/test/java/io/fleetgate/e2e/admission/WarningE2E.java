@@ -41,6 +41,8 @@ class WarningE2E {
                 metadata: {name: kyverno}
                 spec: {componentVersionRef: {name: kyverno-3-8-2}}
                 """);
+        installation.awaitCached();
+
         var bound = users.apply("""
                 apiVersion: solar.opendefense.cloud/v1alpha1
                 kind: ReleaseBinding

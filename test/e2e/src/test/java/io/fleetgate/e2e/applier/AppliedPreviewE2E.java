@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.TestNamespace;
 import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.operator.applying.Stage;
 import io.fleetgate.operator.applying.Staged;
 import io.fleetgate.templates.apply.ApplyMetadata;
@@ -78,8 +79,8 @@ class AppliedPreviewE2E implements Staged {
         assertThat(plan.at("/writes/0/left").asInt()).isOne();
         assertThat(writesFrom(position)).isEmpty();
         edge().apply(next);
-        assertThat(writesFrom(position))
-                .containsExactlyInAnyOrder("patch changed", "patch new", "patch kept", "delete old");
+        Poll.untilAsserted(() -> assertThat(writesFrom(position))
+                .containsExactlyInAnyOrder("patch changed", "patch new", "patch kept", "delete old"));
         operator.awaitLog("reconciled the objects .*applied=\"2\" skipped=\"1\" refused=\"0\" failed=\"0\"");
         operator.awaitLog("reconciled the objects .*pruned=\"2\"");
         assertThat(namespace.controlPlane().auditLog().writesOf(FleetgateProcess.userOf(FleetgateProcess.WEBHOOK)))
@@ -104,14 +105,14 @@ class AppliedPreviewE2E implements Staged {
                 .at("/prunes/0/approval")
                 .equals(approval));
         edge().passAgain();
-        edge().await(() -> person().get("events").toString().contains(command));
+        edge().await(() -> events().toString().contains(command));
         namespace
                 .controlPlane()
                 .kubectl(command.substring("kubectl ".length()).split(" "))
                 .output();
         edge().awaitSettled();
         assertThat(stored()).containsExactly("a");
-        assertThat(person().get("events").findValuesAsText("reason")).containsOnlyOnce("ApprovalRequired");
+        assertThat(events().findValuesAsText("reason")).containsOnlyOnce("ApprovalRequired");
     }
 
     @Test
@@ -147,7 +148,7 @@ class AppliedPreviewE2E implements Staged {
         assertThat(rows(plan)).containsExactly("update a");
         assertThat(plan.at("/writes/0/objects/0/takes"))
                 .hasToString("[{\"fields\":[\".data.w\"],\"manager\":\"person\"}]");
-        edge().await(() -> person().get("events").toString().contains("/a (took .data.w from"));
+        edge().await(() -> events().toString().contains("/a (took .data.w from"));
     }
 
     @Test
@@ -197,6 +198,12 @@ class AppliedPreviewE2E implements Staged {
                 .toString()
                 .equals("[]"));
         return webhook.dryRun(query, documents.replace("$NS", namespace.name()));
+    }
+
+    /** The Events of this test's config. Those of earlier tests are in the same namespace. */
+    private JsonNode events() {
+        return person().get("events?fieldSelector=involvedObject.uid%3D"
+                + edge().get().at("/metadata/uid").asText());
     }
 
     private static List<String> rows(JsonNode plan) {

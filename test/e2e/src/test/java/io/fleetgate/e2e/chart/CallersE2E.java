@@ -63,13 +63,19 @@ class CallersE2E {
         release.controlPlane()
                 .apply(Files.readString(Path.of("../../docs/examples/fleet/security-team.yaml"))
                         .replace("falco", "tetragon"));
-        release.await(() -> plan(platform, PlanFormat.JSON).contains("\"tetragon\""));
+        try {
+            release.await(() -> plan(platform, PlanFormat.JSON).contains("\"tetragon\""));
 
-        assertThat(plan(team, PlanFormat.JSON)).isEqualTo(plan);
-        assertThat(service.explain(team, "targets/fleet/edge-berlin").body())
-                .isEqualTo(explanation)
-                .contains("kyverno")
-                .doesNotContain("falco");
+            assertThat(plan(team, PlanFormat.JSON)).isEqualTo(plan);
+            assertThat(service.explain(team, "targets/fleet/edge-berlin").body())
+                    .isEqualTo(explanation)
+                    .contains("kyverno")
+                    .doesNotContain("falco");
+        } finally {
+            shell(
+                    "kubectl delete --namespace=security profile/tetragon release/tetragon componentversion/tetragon-0-39-0");
+            release.await(() -> !plan(platform, PlanFormat.JSON).contains("tetragon"));
+        }
     }
 
     @Test

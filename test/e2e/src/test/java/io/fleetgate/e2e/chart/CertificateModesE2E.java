@@ -48,7 +48,11 @@ class CertificateModesE2E {
                       versions: [{name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]}}""".formatted(
                             kind.toLowerCase(Locale.ROOT), kind));
         }
-        release.shell("kubectl wait --for=condition=Established crd --all").output();
+        release.await(() -> release.shell("kubectl api-resources --api-group=cert-manager.io --output=name")
+                        .stdout()
+                        .lines()
+                        .count()
+                == 2);
         release.install("--set=certificates.mode=cert-manager").output();
 
         String[] source = release.person()

@@ -46,7 +46,14 @@ class DoctorE2E {
     }
 
     @AfterEach
-    void awaitHealthy() throws IOException, InterruptedException {
+    void restartPodsAndAwaitHealthy() throws IOException, InterruptedException {
+        if (!operator.process().isRunning()) {
+            operator = release.start("operator");
+        }
+        if (!webhook.process().isRunning()) {
+            webhook = release.start("webhook");
+            webhook.awaitReady();
+        }
         release.await(
                 () -> doctor("").succeeded() && release.trusted().certificates().size() == 1);
     }
@@ -105,19 +112,18 @@ class DoctorE2E {
     void stuckAndFailedRenderTasksAreGroupedByCause() throws IOException, InterruptedException {
         operator.close();
         String retrying = "{type: JobScheduled, status: \"False\", reason: AuthFailed, message: the password is wrong}";
-        createTask("retried-1", retrying);
-        createTask("retried-2", retrying);
-        createTask(
-                "failed",
-                "{type: JobFailed, status: \"True\", reason: InvalidInput, message: the entrypoint is missing}");
-        createTask("waiting", "");
-
         try {
+            createTask("retried-1", retrying);
+            createTask("retried-2", retrying);
+            createTask(
+                    "failed",
+                    "{type: JobFailed, status: \"True\", reason: InvalidInput, message: the entrypoint is missing}");
+            createTask("waiting", "");
+
             assertReports("render-tasks", 1);
         } finally {
             release.shell("kubectl delete rendertasks --all --namespace default")
                     .output();
-            operator = release.start("operator");
         }
     }
 
@@ -127,11 +133,7 @@ class DoctorE2E {
         release.publish(
                 CertificateSet.issue(SubjectAltNames.loopback(), Instant.now()).text(CertificateFile.CA_CERTIFICATE));
 
-        try {
-            assertReports("ca-bundle", 1);
-        } finally {
-            operator = release.start("operator");
-        }
+        assertReports("ca-bundle", 1);
     }
 
     @Test
@@ -149,23 +151,14 @@ class DoctorE2E {
                 .getSerialNumber()
                 .toString(16));
 
-        try {
-            assertReports("expiry", 1);
-        } finally {
-            operator = release.start("operator");
-        }
+        assertReports("expiry", 1);
     }
 
     @Test
     void anUnavailableWebhookIsFoundAndDependentChecksAreUnknown() throws IOException, InterruptedException {
         webhook.close();
 
-        try {
-            assertReports("endpoints", 1);
-        } finally {
-            webhook = release.start("webhook");
-            webhook.awaitReady();
-        }
+        assertReports("endpoints", 1);
     }
 
     @Test

@@ -1,6 +1,10 @@
 package io.fleetgate.e2e.chart;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.e2e.process.Poll;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -42,9 +46,12 @@ final class ExposedService implements AutoCloseable {
                 .sslContext(release.trusted().clientContext())
                 .build();
         String token = token("platform");
-        release.await(() -> dryRun(token, "", Files.readString(Path.of("../../docs/examples/fleet/targets.yaml")))
-                .body()
-                .contains("\"unchanged\""));
+        // Each kind has its own watch, so one file says nothing about the others.
+        for (File file : new File("../../docs/examples/fleet").listFiles()) {
+            String documents = Files.readString(file.toPath());
+            Poll.untilAsserted(() ->
+                    assertThat(dryRun(token, "format=text", documents).body()).startsWith("unchanged"));
+        }
     }
 
     Pod pod() {

@@ -113,7 +113,10 @@ class FeaturesE2E {
         release.shell("kubectl apply -f %1$s && kubectl wait --for=condition=%2$s --timeout=60s -f %1$s"
                         .formatted(file(feature), condition))
                 .output();
-        Poll.untilAsserted(() -> release.shell("fleetgate doctor").output());
+        Poll.untilAsserted(() -> {
+            Completed doctor = release.shell("fleetgate doctor");
+            assertThat(doctor.exitCode()).as(doctor.stdout() + doctor.stderr()).isZero();
+        });
         assertThat(release.shell("fleetgate bundle").output())
                 .contains(feature.kinds().getFirst().apiVersion());
 

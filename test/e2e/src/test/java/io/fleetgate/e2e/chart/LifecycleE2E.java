@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.e2e.process.Completed;
+import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.e2e.run.Repeated;
 import io.fleetgate.tenancy.Tenancy;
 import java.io.IOException;
@@ -149,17 +150,20 @@ class LifecycleE2E {
         release.await(() ->
                 release.person().get(Release.WEBHOOK_CONFIGS).path("items").isEmpty()
                         && !release.person().finds("secrets/fleetgate-webhook-tls"));
-        assertThat(release.controlPlane()
-                        .auditLog()
-                        .entriesFrom(position)
-                        .filter(entry -> entry.verb().equals("delete"))
-                        .map(entry -> entry.resource() + "/" + entry.name()))
-                .containsSubsequence(
-                        "validatingwebhookconfigurations/fleetgate",
-                        "services/fleetgate-webhook",
-                        "deployments/fleetgate-webhook")
-                .containsSubsequence("validatingwebhookconfigurations/fleetgate-tenants", "services/fleetgate-webhook")
-                .noneMatch(object -> object.startsWith("customresourcedefinitions"));
+        Poll.untilAsserted(() -> {
+            assertThat(release.controlPlane()
+                            .auditLog()
+                            .entriesFrom(position)
+                            .filter(entry -> entry.verb().equals("delete"))
+                            .map(entry -> entry.resource() + "/" + entry.name()))
+                    .containsSubsequence(
+                            "validatingwebhookconfigurations/fleetgate",
+                            "services/fleetgate-webhook",
+                            "deployments/fleetgate-webhook")
+                    .containsSubsequence(
+                            "validatingwebhookconfigurations/fleetgate-tenants", "services/fleetgate-webhook")
+                    .noneMatch(object -> object.startsWith("customresourcedefinitions"));
+        });
     }
 
     private List<String> policies() {

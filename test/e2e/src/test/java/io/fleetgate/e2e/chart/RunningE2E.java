@@ -83,20 +83,23 @@ class RunningE2E {
 
     @Test
     void alertsAndDashboardUseOnlyExistingMetrics() throws IOException, InterruptedException {
-        String served = get("http://" + release.address("9443") + "/metrics")
-                + get(operator.awaitReady() + "/metrics")
-                + get(release.start("provisioner").awaitReady() + "/metrics");
+        Pod provisioner = release.start("provisioner");
+        Poll.untilAsserted(() -> {
+            String served = get("http://" + release.address("9443") + "/metrics")
+                    + get(operator.awaitReady() + "/metrics")
+                    + get(provisioner.awaitReady() + "/metrics");
 
-        for (String file : List.of("deploy/chart/files/alerts.yaml", "deploy/chart/files/dashboard.json")) {
-            assertThat(Pattern.compile("fleetgate_[a-z_]+")
-                            .matcher(Files.readString(Path.of("../..", file)))
-                            .results()
-                            .map(MatchResult::group))
-                    .as(file)
-                    .isNotEmpty()
-                    .allMatch(name ->
-                            Pattern.compile(name + "[ {]").matcher(served).find());
-        }
+            for (String file : List.of("deploy/chart/files/alerts.yaml", "deploy/chart/files/dashboard.json")) {
+                assertThat(Pattern.compile("fleetgate_[a-z_]+")
+                                .matcher(Files.readString(Path.of("../..", file)))
+                                .results()
+                                .map(MatchResult::group))
+                        .as(file)
+                        .isNotEmpty()
+                        .allMatch(name ->
+                                Pattern.compile(name + "[ {]").matcher(served).find());
+            }
+        });
     }
 
     @Test
@@ -130,9 +133,9 @@ class RunningE2E {
         }
         Poll.untilAsserted(() -> assertThat(get("http://" + release.address("9443") + "/metrics"))
                 .contains("fleetgate_admission_unauthenticated_total 3.0"));
-        assertThat(release.shell("fleetgate doctor").stdout())
+        Poll.untilAsserted(() -> assertThat(release.shell("fleetgate doctor").stdout())
                 .contains("problem  authentication")
-                .doesNotContain(Release.PATH_SECRET);
+                .doesNotContain(Release.PATH_SECRET));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.fleetgate.e2e.controlplane;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.Set;
 
 /**
@@ -35,6 +36,11 @@ public record AuditEntry(
     /** Whether RBAC denied the request. An admission plugin may reject with the same status code. */
     public boolean isForbidden() {
         return json.at("/annotations/authorization.k8s.io~1decision").asText().equals("forbid");
+    }
+
+    /** When the request arrived at the API server. */
+    public Instant received() {
+        return Instant.parse(json.path("requestReceivedTimestamp").asText());
     }
 
     /** Whether the verb can modify objects. */

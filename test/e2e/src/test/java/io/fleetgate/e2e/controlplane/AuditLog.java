@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The API server's audit log, in write order. Each call reads the current content. */
+/** The API server's audit log, in write order. Each call reads the current content. An entry may be written after the client has its response. */
 public final class AuditLog {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -84,11 +84,12 @@ public final class ControlPlane implements Closeable {
         return adminKubeconfig;
     }
 
-    /** A kubeconfig that holds a fresh token of an existing ServiceAccount. */
+    /** A new kubeconfig that holds a fresh token of an existing ServiceAccount. */
     public Path serviceAccountKubeconfig(String namespace, String name) throws IOException, InterruptedException {
         var kubeconfig = new Kubeconfig(endpoints.apiServer(), Files.readString(caCertificate()));
         return folder.write(
-                namespace + "-" + name + ".kubeconfig", kubeconfig.withToken(serviceAccountToken(namespace, name)));
+                namespace + "-" + name + "-" + System.nanoTime() + ".kubeconfig",
+                kubeconfig.withToken(serviceAccountToken(namespace, name)));
     }
 
     /** A fresh token of an existing ServiceAccount. */
@@ -141,6 +142,18 @@ public final class ControlPlane implements Closeable {
         Objects.requireNonNull(apiServer).awaitReady(condition, READY_LIMIT);
     }
 
+    /** Waits until a permission takes effect. The API server authorizes from a cache. */
+    public void awaitAllowed(String user, String verb, String resource, String namespace)
+            throws IOException, InterruptedException {
+        await(() -> canI(user, verb, resource, namespace).equals("yes"));
+    }
+
+    /** Waits until the revocation of a permission takes effect. */
+    public void awaitForbidden(String user, String verb, String resource, String namespace)
+            throws IOException, InterruptedException {
+        await(() -> canI(user, verb, resource, namespace).equals("no"));
+    }
+
     public AuditLog auditLog() {
         return new AuditLog(folder.file(ApiServer.AUDIT_LOG));
     }
@@ -176,6 +189,13 @@ public final class ControlPlane implements Closeable {
                 server;
                 manager) {}
         folder.delete(Etcd.DATA);
+    }
+
+    private String canI(String user, String verb, String resource, String namespace)
+            throws IOException, InterruptedException {
+        return kubectl("auth", "can-i", verb, resource, "--as=" + user, "--namespace=" + namespace)
+                .stdout()
+                .strip();
     }
 
     private void signalApiServer(String signal) throws IOException, InterruptedException {

@@ -3,6 +3,7 @@ package io.fleetgate.e2e.controlplane;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.fleetgate.e2e.process.Poll;
 import java.io.IOException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,22 +93,26 @@ class ControlPlaneE2E {
         var write = reader.run("create", "configmap", "refused", "-n", namespace);
 
         assertThat(write.stderr()).contains("forbidden", user);
-        assertThat(controlPlane.auditLog().entriesOf(user, "list"))
-                .anyMatch(entry -> entry.resource().equals("configmaps") && entry.code() == 200);
-        assertThat(controlPlane.auditLog().writesOf(user))
-                .singleElement()
-                .satisfies(entry -> assertThat(entry.code()).isEqualTo(403));
+        Poll.untilAsserted(() -> {
+            assertThat(controlPlane.auditLog().entriesOf(user, "list"))
+                    .anyMatch(entry -> entry.resource().equals("configmaps") && entry.code() == 200);
+            assertThat(controlPlane.auditLog().writesOf(user))
+                    .singleElement()
+                    .satisfies(entry -> assertThat(entry.code()).isEqualTo(403));
+        });
     }
 
     @Test
     void auditLogNamesTheAdministratorWhoCreatedAnObject() throws IOException, InterruptedException {
         controlPlane.kubectl("create", "configmap", "written", "-n", namespace).output();
 
-        assertThat(controlPlane.auditLog().entriesOf("e2e-admin", "create"))
-                .anyMatch(entry -> entry.namespace().equals(namespace)
-                        && entry.resource().equals("configmaps")
-                        && entry.name().equals("written")
-                        && entry.code() == 201);
+        Poll.untilAsserted(() -> {
+            assertThat(controlPlane.auditLog().entriesOf("e2e-admin", "create"))
+                    .anyMatch(entry -> entry.namespace().equals(namespace)
+                            && entry.resource().equals("configmaps")
+                            && entry.name().equals("written")
+                            && entry.code() == 201);
+        });
     }
 
     @Test

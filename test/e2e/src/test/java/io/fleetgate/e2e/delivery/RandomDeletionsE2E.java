@@ -8,6 +8,7 @@ import io.fleetgate.e2e.chart.Release;
 import io.fleetgate.e2e.installation.Deploy;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.TestNamespace;
+import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.e2e.registry.Authentication;
 import io.fleetgate.e2e.registry.LocalRegistry;
 import java.io.IOException;
@@ -80,7 +81,8 @@ class RandomDeletionsE2E {
                         .apply(RandomSite.CONFIG.formatted(namespace.name(), "proxy"))
                         .stderr())
                 .contains(cause + "handed over");
-        assertThat(release.shell("fleetgate doctor").stdout()).contains("problem  handoff", cause + "not handed over");
+        Poll.untilAsserted(() -> assertThat(release.shell("fleetgate doctor").stdout())
+                .contains("problem  handoff", cause + "not handed over"));
     }
 
     private static Stream<String> failures(RandomSite site) {

@@ -104,13 +104,16 @@ class RestoreE2E {
 
     private void loseAllObjects() throws IOException, InterruptedException {
         plane.stopOperator();
-        plane.shell("""
+        try {
+            plane.shell("""
                 kubectl="kubectl --namespace %s"
                 objects=$($kubectl get %s --output name)
                 $kubectl patch $objects --type merge --patch '{"metadata": {"finalizers": null}}'
                 $kubectl delete $objects --ignore-not-found
                 """.formatted(fleet.namespace().name(), String.join(",", FleetKinds.PLURALS)));
-        plane.startOperator();
+        } finally {
+            plane.startOperator();
+        }
     }
 
     /** The operator may have created an object of the backup by then. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.e2e.installation.TestNamespace;
 import io.fleetgate.e2e.planaccuracy.ChartPuller;
+import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.e2e.registry.Authentication;
 import io.fleetgate.e2e.registry.LocalRegistry;
 import java.io.IOException;
@@ -57,8 +58,14 @@ class StagedRolloutE2E {
         awaitOutput("get profile kyverno-2", "kyverno-2 kyverno-2 3 canary 1 2 True");
 
         kubectl("patch target frozen --type merge --patch '{\"spec\": {\"paused\": true}}'");
-        kubectl("wait target frozen --for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=Paused");
+        kubectl(
+                "wait target frozen --timeout=90s --for=jsonpath='{.status.conditions[?(@.type==\"Ready\")].reason}'=Paused");
         assertThat(kubectl("get target frozen")).contains(" true True");
+        // The webhook warns from its cache.
+        Poll.untilAsserted(() -> assertThat(namespace
+                        .apply(through("production"), "--dry-run=server")
+                        .stderr())
+                .contains("only after unpausing on 1 target"));
         assertThat(namespace.apply(through("production")).stderr()).contains("only after unpausing on 1 target");
         awaitVersions("2.0.0", "2.0.0", "1.0.0", "1.0.0");
 
@@ -72,8 +79,10 @@ class StagedRolloutE2E {
         awaitVersions("1.0.1", "1.0.1", "1.0.0", "1.0.1");
         awaitOutput("get profile kyverno-2", "kyverno-2 kyverno-2 3 0 3 True");
 
-        assertThat(kubectl("patch target frozen --type merge --patch '{\"spec\": {\"paused\": false}}' 2>&1"))
-                .contains("switches kyverno 1.0.0 → 1.0.1 on 1 target");
+        String unpause = "patch target frozen --type merge --patch '{\"spec\": {\"paused\": false}}' 2>&1";
+        String warning = "switches kyverno 1.0.0 → 1.0.1 on 1 target";
+        awaitOutput(unpause + " --dry-run=server", warning);
+        assertThat(kubectl(unpause)).contains(warning);
         awaitVersions("1.0.1", "1.0.1", "1.0.1", "1.0.1");
 
         kubectl("patch target old --type merge --patch '{\"spec\": {\"paused\": true}}'");

@@ -6,6 +6,7 @@ import io.fleetgate.e2e.chart.Helm;
 import io.fleetgate.e2e.installation.TestNamespace;
 import io.fleetgate.e2e.registry.LocalRegistry;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,8 +58,9 @@ record TestFleet(DeliveryPlane plane, LocalRegistry registry, TestNamespace name
 
     /** Waits until a RenderTask waits for a reason, and returns the message. */
     String awaitRetrying(String reason) throws IOException, InterruptedException {
-        plane.await(() -> !retryMessages(reason).isEmpty());
-        return retryMessages(reason).getFirst();
+        List<String> messages = new ArrayList<>();
+        plane.await(() -> messages.addAll(retryMessages(reason)));
+        return messages.getFirst();
     }
 
     /** Pushes the example chart to a registry that needs no login, and subscribes a new namespace to the Target. */

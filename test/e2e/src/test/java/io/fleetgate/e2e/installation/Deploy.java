@@ -23,10 +23,13 @@ public final class Deploy {
     public static void kindsAndAccess(ControlPlane controlPlane) throws IOException, InterruptedException {
         controlPlane.kubectl("apply", "-f", CRDS.toString()).output();
         controlPlane
-                .kubectl("wait", "--for=condition=Established", "--timeout=30s", "crd", "--all")
+                .kubectl("wait", "--for=condition=Established", "--timeout=80s", "crd", "--all")
                 .output();
         controlPlane.kubectl("create", "namespace", FleetgateProcess.NAMESPACE).output();
         controlPlane.apply(Shipped.text("access"));
+        for (String program : List.of(FleetgateProcess.WEBHOOK, FleetgateProcess.OPERATOR)) {
+            controlPlane.awaitAllowed(FleetgateProcess.userOf(program), "watch", "targets", "default");
+        }
         awaitOwnerKinds(controlPlane);
     }
 

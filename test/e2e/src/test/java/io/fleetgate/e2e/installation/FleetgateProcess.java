@@ -84,9 +84,14 @@ public final class FleetgateProcess implements AutoCloseable {
         }
         line.addAll(List.of(flags));
         var process = ManagedProcess.start(name, Command.of(line), controlPlane.logs());
-        var url = process.awaitLine("^ready (https://127\\.0\\.0\\.1:\\d+)$", LIMIT)
-                .group(1);
-        return new FleetgateProcess(program, process, URI.create(url), certificates);
+        try {
+            var url = process.awaitLine("^ready (https://127\\.0\\.0\\.1:\\d+)$", LIMIT)
+                    .group(1);
+            return new FleetgateProcess(program, process, URI.create(url), certificates);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            process.kill(); // It could take the Lease from the operator of a later test.
+            throw e;
+        }
     }
 
     /** The API server user name of a shipped program. */
@@ -102,6 +107,10 @@ public final class FleetgateProcess implements AutoCloseable {
     /** The peak resident memory in MiB. */
     public double highestResidentMiB() throws IOException {
         return process.highestResidentMiB();
+    }
+
+    public boolean isRunning() {
+        return process.isRunning();
     }
 
     public URI url() {

@@ -2,7 +2,11 @@ package io.fleetgate.e2e.installation;
 
 import static io.fleetgate.e2e.installation.FleetgateProcess.WEBHOOK;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fleetgate.cluster.ClusterClient;
+import io.fleetgate.e2e.controlplane.Administrator;
 import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.fleet.StoredFleet;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -11,22 +15,15 @@ import java.util.List;
 
 /**
  * Fleetgate in the run's control plane: CRDs, permissions, a running webhook and its webhook configuration. Tests share
- * it and use their own namespaces.
+ * it and use their own namespaces. {@link InstallationExtension} resets it after each class.
  */
 public final class Installation implements Closeable {
     /** The label of namespaces that the shared webhook configuration excludes. */
     private static final String UNREGISTERED = "fleetgate.io/unregistered";
 
-    /** A manifest that the webhook always denies. */
-    private static final String DENIED = """
-            apiVersion: solar.opendefense.cloud/v1alpha1
-            kind: Release
-            metadata: {name: never-stored}
-            spec: {}
-            """;
-
     private final ControlPlane controlPlane;
     private final FleetgateProcess webhook;
+    private long checkedAuditLength;
 
     private Installation(ControlPlane controlPlane, FleetgateProcess webhook) {
         this.controlPlane = controlPlane;
@@ -42,7 +39,7 @@ public final class Installation implements Closeable {
             var webhookConfig =
                     ShippedWebhookConfig.shipped().exceptLabelled(UNREGISTERED).calling(installation.webhook);
             controlPlane.apply(webhookConfig.manifest());
-            installation.awaitAdmission(installation.newNamespace("installation"));
+            installation.awaitReady();
             started = true;
             return installation;
         } finally {
@@ -83,7 +80,7 @@ public final class Installation implements Closeable {
             throws IOException, InterruptedException {
         var webhookConfig = onlyIn(namespace).calling(validator).withFailurePolicy(failurePolicy);
         controlPlane.apply(webhookConfig.manifest());
-        awaitAdmission(namespace);
+        namespace.awaitAdmission();
     }
 
     /** Registers an allow-all webhook for one unregistered namespace, and waits until it is active. */
@@ -91,18 +88,43 @@ public final class Installation implements Closeable {
             throws IOException, InterruptedException {
         register(namespace, webhook, "Fail");
         controlPlane.apply(onlyIn(namespace).calling(allowing, caCertificate).manifest());
-        webhook.await(() -> namespace.apply(DENIED, "--dry-run=server").succeeded());
+        webhook.await(
+                () -> namespace.apply(TestNamespace.DENIED, "--dry-run=server").succeeded());
+    }
+
+    /** Waits until the webhook has cached the stored fleet. */
+    public void awaitCached() throws IOException, InterruptedException {
+        try (KubernetesClient client = ClusterClient.create(Administrator.config(controlPlane))) {
+            webhook.await(() -> webhook.get("/readyz").statusCode() == 200
+                    && webhook.metrics().webhookHasCached(StoredFleet.list(client)));
+        }
+    }
+
+    /** Waits until the API server and the webhook are usable. An earlier test may have restarted or frozen the API server. */
+    void awaitReady() throws IOException, InterruptedException {
+        Deploy.awaitOwnerKinds(controlPlane);
+        awaitCached();
+        new TestNamespace(controlPlane, "default").awaitAdmission();
+    }
+
+    /** Deletes what a test class has left, and checks the API requests since the last reset. Its processes must have stopped. */
+    void reset() throws IOException, InterruptedException {
+        try {
+            controlPlane
+                    .kubectl("delete", "validatingwebhookconfigurations", "--field-selector=metadata.name!=fleetgate")
+                    .output();
+            Leftovers.delete(controlPlane);
+        } finally {
+            long position = checkedAuditLength;
+            checkedAuditLength = controlPlane.auditLog().length();
+            AuditRules.assertKept(controlPlane.auditLog().entriesFrom(position).toList());
+        }
     }
 
     /** Stops the webhook. Its configuration stays, because the control plane stops too. */
     @Override
     public void close() {
         webhook.close();
-    }
-
-    /** The API server activates a webhook configuration shortly after it is stored. */
-    private void awaitAdmission(TestNamespace namespace) throws IOException, InterruptedException {
-        webhook.await(() -> namespace.apply(DENIED, "--dry-run=server").stderr().contains("denied the request"));
     }
 
     private static ShippedWebhookConfig onlyIn(TestNamespace namespace) throws IOException {

@@ -69,6 +69,8 @@ class KubectlApplyE2E {
         Deploy.kindsAndAccess(controlPlane);
         namespace = new TestNamespace(controlPlane, controlPlane.newNamespace("apply"));
         namespace.store(PERMISSION);
+        controlPlane.awaitAllowed(
+                FleetgateProcess.userOf(FleetgateProcess.WEBHOOK), "watch", "configmaps", namespace.name());
         namespace.store(CONFIG.formatted("watcher", "# nothing"));
         webhook = namespace.startWebhook();
         webhook.await(() -> namespace

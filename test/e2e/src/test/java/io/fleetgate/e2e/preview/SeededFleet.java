@@ -33,8 +33,7 @@ record SeededFleet(ControlPlane controlPlane, FleetgateProcess webhook, String c
                 prefix + "clusters",
                 written().replace(PREFIX, prefix));
         fleet.apply(fleet.manifests).output();
-        fleet.webhook.await(() ->
-                fleet.dryRun(fleet.manifests).path("objects").valueStream().noneMatch(SeededFleet::isNew));
+        installation.awaitCached();
         return fleet;
     }
 
@@ -62,14 +61,6 @@ record SeededFleet(ControlPlane controlPlane, FleetgateProcess webhook, String c
                         .replaceFirst("^" + clusters + "/", "")
                         .replaceFirst("^((?:edge-baseline|full-stack)-.*-)[a-z0-9]{5}$", "$1*")));
         return bindings;
-    }
-
-    /**
-     * Whether the webhook has not cached an applied object yet. Objects that the operator would create do not count.
-     */
-    private static boolean isNew(JsonNode object) {
-        return object.path("action").asText().equals("create")
-                && object.path("origin").asText().equals("change");
     }
 
     private static String written() throws IOException {

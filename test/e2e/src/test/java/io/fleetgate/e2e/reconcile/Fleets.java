@@ -9,6 +9,7 @@ import io.fleetgate.e2e.fleet.StoredFleet;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Installation;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 
 /** Creates fleets for one running operator, and waits for it to reconcile them. */
@@ -58,12 +59,13 @@ final class Fleets implements AutoCloseable {
     }
 
     /**
-     * The operator's write requests in a fleet, successful or not. Events are left out: each reports a write that is listed, and
+     * The operator's write requests in a fleet since a moment, successful or not. Events are left out: each reports a write that is listed, and
      * may be sent seconds later, when the operator is already idle.
      */
-    List<AuditEntry> writesIn(Fleet fleet) throws IOException {
+    List<AuditEntry> writesIn(Fleet fleet, Instant since) throws IOException {
         return installation.controlPlane().auditLog().writesOf(USER).stream()
-                .filter(entry -> entry.namespace().equals(fleet.namespace()))
+                .filter(entry -> entry.namespace().equals(fleet.namespace())
+                        && entry.received().isAfter(since))
                 .filter(entry -> !entry.resource().equals("events"))
                 .toList();
     }
@@ -71,7 +73,6 @@ final class Fleets implements AutoCloseable {
     @Override
     public void close() {
         administrator.close();
-        operator.close();
     }
 
     /** A value that is polled. */

@@ -33,7 +33,8 @@ final class OperatorExtension implements BeforeAllCallback, ParameterResolver {
         String name =
                 "operator-" + context.getRequiredTestClass().getSimpleName().toLowerCase(Locale.ROOT);
         FleetgateProcess operator = FleetgateProcess.start(installation.controlPlane(), OPERATOR, name, flags);
-        // Closed after the test class.
+        // Both are closed after the test class.
+        context.getStore(NAMESPACE).put(FleetgateProcess.class, operator);
         context.getStore(NAMESPACE).put(Fleets.class, new Fleets(installation, operator));
     }
 

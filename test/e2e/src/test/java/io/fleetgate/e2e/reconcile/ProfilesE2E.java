@@ -8,6 +8,7 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.e2e.installation.InstallationExtension;
 import io.fleetgate.rollout.binding.BindingName;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
@@ -143,13 +144,13 @@ class ProfilesE2E {
     void nothingIsWrittenTwice() throws IOException, InterruptedException {
         fleet.store(profile("base", "web", PROD));
         fleets.becomes("1", () -> fleet.value("profile/base", "/status/matchedTargets"));
-        var before = fleets.writesIn(fleet).size();
+        var reconciled = Instant.now();
 
         fleet.patch("profile/base", "{metadata: {annotations: {seen: again}}}");
         fleet.patch("target/a", "{metadata: {annotations: {seen: again}}}");
         fleets.awaitReconciled();
 
-        assertThat(fleets.writesIn(fleet)).hasSize(before);
+        assertThat(fleets.writesIn(fleet, reconciled)).isEmpty();
     }
 
     @Test

@@ -41,7 +41,7 @@ class ReadyE2E {
         fleet.renderAll("bootstrap-a");
 
         assertThat(namespace
-                        .kubectl("wait", "--for=condition=Ready", "--all", KINDS)
+                        .kubectl("wait", "--for=condition=Ready", "--timeout=80s", "--all", KINDS)
                         .output()
                         .lines())
                 .hasSize(11)

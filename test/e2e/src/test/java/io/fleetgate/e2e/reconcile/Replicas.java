@@ -14,25 +14,36 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Operator replicas that reconcile one fleet. The audit log shows which replica wrote when. */
-final class Replicas implements AutoCloseable {
-    static final Duration LEASE_DURATION = Duration.ofSeconds(4);
-    private static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
+final class Replicas {
+    static final Duration LEASE_DURATION = Duration.ofSeconds(8);
+    static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
 
     private final Installation installation;
     private final KubernetesClient administrator;
     private final Fleet fleet;
+    private final long start;
     private final Instant begin = Instant.now();
     private final List<FleetgateProcess> running = new ArrayList<>();
     private Optional<FleetgateProcess> frozen = Optional.empty();
 
+    /**
+     * A change of the replica that writes.
+     *
+     * @param gap the time between the old leader's last write and the new leader's first
+     * @param leaseReads how often the new leader read the Lease in that time; unlike the time, this does not grow on a slow machine
+     */
+    record Handover(Duration gap, long leaseReads) {}
+
     Replicas(Installation installation) throws IOException, InterruptedException {
         this.installation = installation;
+        this.start = installation.controlPlane().auditLog().length();
         this.administrator = Administrator.client(installation.controlPlane());
         this.fleet = new Fleet(
                 administrator, installation.newUnregisteredNamespace("takeover").name());
@@ -55,7 +66,7 @@ final class Replicas implements AutoCloseable {
                 "operator-" + fleet.namespace() + "-" + System.nanoTime(),
                 "--namespaces=" + fleet.namespace(),
                 "--lease-duration=" + LEASE_DURATION.toSeconds() + "s",
-                "--lease-renew-deadline=3s",
+                "--lease-renew-deadline=6s",
                 "--lease-retry-period=" + RETRY_PERIOD.toSeconds() + "s"));
     }
 
@@ -67,11 +78,12 @@ final class Replicas implements AutoCloseable {
         removed(leader()).close();
     }
 
-    /** Freezes the leader until it is thawed. */
+    /** Freezes the leader until it is thawed, and waits until another replica leads. */
     void freezeLeader() throws IOException, InterruptedException {
         var leader = removed(leader());
         leader.signal("STOP");
         frozen = Optional.of(leader);
+        var _ = leader();
     }
 
     void thaw() throws IOException, InterruptedException {
@@ -93,41 +105,60 @@ final class Replicas implements AutoCloseable {
                 .isPresent());
     }
 
-    /** For each failover, the time between the old leader's last write to the fleet and the new leader's first. */
-    List<Duration> pauses() throws IOException {
+    /** The changes of the replica that writes to the fleet. */
+    List<Handover> pauses() throws IOException {
         return gapsBetweenWriters(entry -> entry.namespace().equals(fleet.namespace()));
     }
 
     /** Like {@link #pauses}, for writes to the Lease. */
-    List<Duration> handovers() throws IOException {
+    List<Handover> handovers() throws IOException {
         return gapsBetweenWriters(entry -> entry.resource().equals("leases"));
     }
 
-    @Override
-    public void close() {
-        running.forEach(FleetgateProcess::close);
-        administrator.close();
+    void close() throws IOException, InterruptedException {
+        try (administrator) {
+            if (frozen.isPresent()) {
+                frozen.get().kill();
+            }
+            running.forEach(FleetgateProcess::close);
+        }
+        // A killed replica has not released the Lease, and the operator of the next test would wait for it.
+        installation
+                .controlPlane()
+                .kubectl("delete", "lease", OPERATOR, "--namespace", FleetgateProcess.NAMESPACE, "--ignore-not-found")
+                .output();
     }
 
-    private List<Duration> gapsBetweenWriters(Predicate<AuditEntry> filter) throws IOException {
-        List<Duration> changes = new ArrayList<>();
+    private List<Handover> gapsBetweenWriters(Predicate<AuditEntry> filter) throws IOException {
+        List<Handover> changes = new ArrayList<>();
+        List<String> leaseReaders = new ArrayList<>();
         AuditEntry last = null;
-        for (AuditEntry entry : writes(filter)) {
-            if (last != null && !credential(entry).equals(credential(last))) {
-                changes.add(Duration.between(received(last), received(entry)));
+        for (AuditEntry entry : executedRequests()) {
+            if (entry.verb().equals("get") && entry.resource().equals("leases")) {
+                leaseReaders.add(credential(entry));
+            } else if (entry.isWrite() && filter.test(entry)) {
+                if (last != null && !credential(entry).equals(credential(last))) {
+                    changes.add(new Handover(
+                            Duration.between(last.received(), entry.received()),
+                            Collections.frequency(leaseReaders, credential(entry))));
+                }
+                last = entry;
+                leaseReaders.clear();
             }
-            last = entry;
         }
         return changes;
     }
 
-    /** Only executed writes count: a thawed leader may still send the headers of a request, but no body. */
-    private List<AuditEntry> writes(Predicate<AuditEntry> filter) throws IOException {
-        return installation.controlPlane().auditLog().writesOf(FleetgateProcess.userOf(OPERATOR)).stream()
-                .filter(entry -> received(entry).isAfter(begin))
+    /** Only executed requests count: a thawed leader may still send the headers of a write, but no body. */
+    private List<AuditEntry> executedRequests() throws IOException {
+        return installation
+                .controlPlane()
+                .auditLog()
+                .entriesFrom(start)
+                .filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR)))
+                .filter(entry -> entry.received().isAfter(begin))
                 .filter(entry -> entry.code() < HttpURLConnection.HTTP_MULT_CHOICE)
-                .filter(filter)
-                .sorted(Comparator.comparing(Replicas::received))
+                .sorted(Comparator.comparing(AuditEntry::received))
                 .toList();
     }
 
@@ -136,10 +167,6 @@ final class Replicas implements AutoCloseable {
         return entry.json()
                 .at("/user/extra/authentication.kubernetes.io~1credential-id/0")
                 .asText();
-    }
-
-    private static Instant received(AuditEntry entry) {
-        return Instant.parse(entry.json().path("requestReceivedTimestamp").asText());
     }
 
     private FleetgateProcess leader() throws IOException, InterruptedException {

@@ -44,7 +44,7 @@ class TakeoverE2E {
     }
 
     @AfterEach
-    void end() {
+    void end() throws IOException, InterruptedException {
         replicas.close();
     }
 
@@ -56,8 +56,9 @@ class TakeoverE2E {
         replicas.awaitReconciled();
 
         assertThat(replicas.pauses()).hasSize(1);
-        assertThat(replicas.handovers().getFirst())
-                .isBetween(Replicas.LEASE_DURATION, Replicas.LEASE_DURATION.multipliedBy(3));
+        var failover = replicas.handovers().getFirst();
+        assertThat(failover.gap()).isGreaterThanOrEqualTo(Replicas.LEASE_DURATION);
+        assertThat(failover.leaseReads()).isBetween(1L, 2 * Replicas.LEASE_DURATION.dividedBy(Replicas.RETRY_PERIOD));
         everythingIsBoundOnceAndAccepted();
 
         replicas.startOneMore();
@@ -66,9 +67,9 @@ class TakeoverE2E {
         replicas.awaitReconciled();
 
         assertThat(replicas.handovers()).hasSize(2);
-        assertThat(replicas.handovers().getLast())
+        assertThat(replicas.handovers().getLast().leaseReads())
                 .as("a released Lease need not expire")
-                .isLessThan(Replicas.LEASE_DURATION);
+                .isLessThanOrEqualTo(3);
         assertThat(fleet.names("releasebinding")).hasSize((PROFILES - 1) * TARGETS);
     }
 

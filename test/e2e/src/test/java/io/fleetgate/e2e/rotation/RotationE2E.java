@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,12 @@ class RotationE2E {
     @BeforeAll
     static void install() throws IOException, InterruptedException {
         plane = new RotationPlane();
+    }
+
+    /** Undoes what a failed test has left, so that the next one starts with a healthy installation. */
+    @AfterEach
+    void restore() throws IOException, InterruptedException {
+        plane.restore();
     }
 
     @Test
@@ -188,6 +195,7 @@ class RotationE2E {
         plane.awaitAdmission();
         try (Repeated admissions = plane.admissions();
                 Repeated handshakes = plane.handshakes()) {
+            Poll.until("both kinds of call are made", () -> admissions.tries() > 0 && handshakes.tries() > 0);
             meanwhile.execute();
 
             assertThat(List.of(admissions, handshakes))

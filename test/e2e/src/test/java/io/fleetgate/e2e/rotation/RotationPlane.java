@@ -51,6 +51,7 @@ final class RotationPlane implements Closeable {
     private final Map<ListenAddress, ManagedProcess> replicas = new LinkedHashMap<>();
     private final Repeated kubelet;
     private FleetgateProcess operator;
+    private boolean isOperatorUsual = true;
 
     RotationPlane() throws IOException, InterruptedException {
         controlPlane = ControlPlane.start(AuditLevel.METADATA);
@@ -126,6 +127,16 @@ final class RotationPlane implements Closeable {
     void crash(String... flags) throws IOException, InterruptedException {
         operator.kill();
         operator = startOperator(flags);
+        isOperatorUsual = flags.length == 0;
+    }
+
+    /** Returns to a running operator with the default flags, and a webhook configuration that cert-manager does not manage. */
+    void restore() throws IOException, InterruptedException {
+        person.patch(WEBHOOK_CONFIG, "{metadata: {annotations: {cert-manager.io/inject-ca-from: null}}}");
+        if (!isOperatorUsual || !operator.isRunning()) {
+            crash();
+        }
+        operator.await(() -> published().certificates().size() == 1);
     }
 
     CaBundle published() {

@@ -24,7 +24,8 @@ public final class FixedOrder implements ClassOrderer {
         return switch (order) {
             case "name" -> BY_NAME;
             case "reverse" -> BY_NAME.reversed();
-            default -> throw new IllegalArgumentException(ORDER + ": \"" + order + "\" is unknown; use name or reverse");
+            default ->
+                throw new IllegalArgumentException(ORDER + ": \"" + order + "\" is unknown; use name or reverse");
         };
     }
 }

@@ -21,6 +21,11 @@ public class OncePerRunExtension<T extends Closeable> implements ParameterResolv
         this.instance = instance;
     }
 
+    /** Runs the action after the test class, even if it fails, and after the resources that later extensions store are closed. */
+    protected final void afterClass(ExtensionContext context, AutoCloseable action) {
+        context.getStore(ExtensionContext.Namespace.create(type)).put("afterClass", action);
+    }
+
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         return parameter.getParameter().getType() == type;

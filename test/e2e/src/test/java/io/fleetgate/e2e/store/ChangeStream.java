@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /** Creates, changes and deletes objects of many kinds in rounds, until it is stopped. */
-final class ChangeStream {
+final class ChangeStream implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final TestNamespace namespace;
@@ -41,6 +41,12 @@ final class ChangeStream {
     int end() throws ExecutionException, InterruptedException {
         isStopping = true;
         return work.get();
+    }
+
+    /** Stops the changes of a test that failed before it called {@link #end}. */
+    @Override
+    public void close() {
+        isStopping = true;
     }
 
     /** A round is lost if the API server is down, as for any other client. */

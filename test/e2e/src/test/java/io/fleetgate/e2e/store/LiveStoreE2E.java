@@ -32,32 +32,27 @@ class LiveStoreE2E {
     @Test
     void storeMatchesAFreshListAfterAnApiServerRestartDuringChanges() throws Exception {
         var namespace = installation.newUnregisteredNamespace("store");
-        try (var store = store()) {
-            store.awaitComplete();
-
-            var changes = ChangeStream.startedIn(namespace);
+        try (var store = completeStore();
+                var changes = ChangeStream.startedIn(namespace)) {
             changes.awaitStored(5);
             controlPlane.restartApiServer();
             changes.awaitStored(5);
             var rounds = changes.end();
-
-            var fresh = FreshList.of(controlPlane);
             assertThat(rounds).isGreaterThanOrEqualTo(10);
-            assertThat(fresh).hasSizeGreaterThan(5);
-            installation
-                    .webhook()
-                    .await(() -> store.missing().isEmpty()
-                            && FreshList.of(store.snapshot()).equals(fresh));
+            assertThat(FreshList.of(controlPlane).keySet())
+                    .filteredOn(object -> object.contains(namespace.name()))
+                    .hasSizeGreaterThan(5);
+            awaitFreshList(store);
         }
     }
 
     @Test
     void webhookIsUnreadyWhileTheApiServerIsFrozenAndThenRecovers() throws Exception {
         var namespace = installation.newUnregisteredNamespace("frozen");
+        namespace.store(target("before"));
         try (var webhook =
                         installation.startWebhook("webhook-frozen", "--stale-after=" + STALE_AFTER.toSeconds() + "s");
-                var store = store()) {
-            store.awaitComplete();
+                var store = completeStore()) {
             assertThat(webhook.get("/readyz").statusCode()).isEqualTo(200);
 
             controlPlane.freezeApiServer();
@@ -69,27 +64,38 @@ class LiveStoreE2E {
             } finally {
                 controlPlane.thawApiServer();
             }
-            namespace.store("""
-                    apiVersion: solar.opendefense.cloud/v1alpha1
-                    kind: Target
-                    metadata: {name: after}
-                    spec: {renderRegistryRef: {name: deploy}}
-                    """);
+            namespace.store(target("after"));
 
             webhook.await(() -> webhook.get("/readyz").statusCode() == 200
                     && webhook.get("/v1/explain/targets/" + namespace.name() + "/after")
                                     .statusCode()
                             == 200);
-            var fresh = FreshList.of(controlPlane);
-            webhook.await(() ->
-                    store.missing().isEmpty() && FreshList.of(store.snapshot()).equals(fresh));
+            awaitFreshList(store);
         }
     }
 
+    private void awaitFreshList(FleetStore store) throws Exception {
+        Poll.untilAsserted(() -> {
+            assertThat(store.missing()).isEmpty();
+            assertThat(FreshList.of(store.snapshot())).isEqualTo(FreshList.of(controlPlane));
+        });
+    }
+
+    private static String target(String name) {
+        return """
+                apiVersion: solar.opendefense.cloud/v1alpha1
+                kind: Target
+                metadata: {name: %s}
+                spec: {renderRegistryRef: {name: deploy}}
+                """.formatted(name);
+    }
+
     /** The store as the webhook starts it, with the webhook's own permissions. */
-    private FleetStore store() throws Exception {
+    private FleetStore completeStore() throws Exception {
         var kubeconfig = controlPlane.serviceAccountKubeconfig(NAMESPACE, WEBHOOK);
-        return FleetStore.start(
+        var store = FleetStore.start(
                 ClusterClient.create(Optional.of(kubeconfig)), SolarKinds.ALL, FleetIndexes.ALL, STALE_AFTER);
+        store.awaitComplete();
+        return store;
     }
 }

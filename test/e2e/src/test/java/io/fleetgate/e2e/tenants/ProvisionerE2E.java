@@ -60,17 +60,19 @@ class ProvisionerE2E implements ProvisioningRules, CleanupRules {
 
         site.trusted().provision(Site.CEILINGS);
 
-        List<AuditEntry> writes = requests(start);
-        assertThat(writes.getFirst().resource()).isEqualTo("namespaces");
-        assertThat(writes.subList(1, writes.size()))
-                .allMatch(write -> write.verb().equals("patch")
-                        && write.json()
-                                .at("/impersonatedUser/username")
-                                .asText()
-                                .equals(TenantPlane.DELEGATE))
-                .extracting(AuditEntry::name)
-                .hasSize(8)
-                .endsWith("openbao-operator-tenant-rolebinding");
+        Poll.untilAsserted(() -> {
+            List<AuditEntry> writes = requests(start);
+            assertThat(writes).first().extracting(AuditEntry::resource).isEqualTo("namespaces");
+            assertThat(writes.subList(1, writes.size()))
+                    .allMatch(write -> write.verb().equals("patch")
+                            && write.json()
+                                    .at("/impersonatedUser/username")
+                                    .asText()
+                                    .equals(TenantPlane.DELEGATE))
+                    .extracting(AuditEntry::name)
+                    .hasSize(8)
+                    .endsWith("openbao-operator-tenant-rolebinding");
+        });
     }
 
     @Test

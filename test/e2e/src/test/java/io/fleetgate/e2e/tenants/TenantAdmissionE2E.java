@@ -137,13 +137,13 @@ class TenantAdmissionE2E {
     @Test
     void withoutTheWebhookClaimsCanBeDeletedButNotCreated() throws IOException, InterruptedException {
         TestedTenant tenant = site.trusted().provision("");
-        plane.register(
-                ShippedWebhookConfig.ofTenants()
-                        .calling(
-                                URI.create("https://127.0.0.1:1"),
-                                plane.webhook().caCertificate()),
-                "failed calling webhook");
         try {
+            plane.register(
+                    ShippedWebhookConfig.ofTenants()
+                            .calling(
+                                    URI.create("https://127.0.0.1:1"),
+                                    plane.webhook().caCertificate()),
+                    "failed calling webhook");
             tenant.delete().awaitGone();
 
             assertDenied(dana("targetNamespace: $NS"), "failed calling webhook");

@@ -24,8 +24,9 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -35,26 +36,34 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(InstallationExtension.class)
 class SchemaValidationE2E {
-    private final Installation installation;
-    private TestNamespace namespace;
-    private RefreshedApis apis;
+    private static final String CRD = "crd/racks.e2e.fleetgate.io";
 
-    SchemaValidationE2E(Installation installation) {
-        this.installation = installation;
-    }
+    private static TestNamespace namespace;
 
-    @BeforeEach
-    void createCrd() throws IOException, InterruptedException {
+    @AutoClose
+    private static RefreshedApis apis;
+
+    /** The API server serves a CRD first and publishes its schema later. */
+    @BeforeAll
+    static void createCrd(Installation installation) throws IOException, InterruptedException {
         namespace = installation.newNamespace("schemas");
         installation.controlPlane().apply(text("definition"));
+        namespace
+                .kubectl("wait", "--for=condition=Established", "--timeout=80s", CRD)
+                .output();
         apis = RefreshedApis.start(Administrator.client(installation.controlPlane()));
-        installation.webhook().await(() -> apis.current().of("e2e.fleetgate.io/v1", "Rack") == KindScope.NAMESPACED);
+        Manifest invalid = manifests(
+                        "---\n{apiVersion: e2e.fleetgate.io/v1, kind: Rack, metadata: {name: r}, spec: wrong}")
+                .getFirst();
+        Poll.until(
+                "the schema of Rack is published",
+                () -> apis.current().of("e2e.fleetgate.io/v1", "Rack") == KindScope.NAMESPACED
+                        && errorPaths(invalid).contains("spec"));
     }
 
-    @AfterEach
-    void deleteCrd() throws IOException, InterruptedException {
-        apis.close();
-        namespace.kubectl("delete", "crd", "racks.e2e.fleetgate.io");
+    @AfterAll
+    static void deleteCrd(Installation installation) throws IOException, InterruptedException {
+        installation.controlPlane().kubectl("delete", "--ignore-not-found", CRD).output();
     }
 
     @Test
@@ -86,7 +95,7 @@ class SchemaValidationE2E {
     }
 
     /** The error paths, in the form that object names allow. */
-    private List<String> errorPaths(Manifest object) {
+    private static List<String> errorPaths(Manifest object) {
         PublishedApis known = apis.current();
         return known.problems(object, Deadline.UNLIMITED).stream()
                 .map(problem ->

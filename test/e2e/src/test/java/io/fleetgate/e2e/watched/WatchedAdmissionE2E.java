@@ -4,13 +4,14 @@ import static io.fleetgate.e2e.installation.FleetgateProcess.OPERATOR;
 import static io.fleetgate.e2e.installation.FleetgateProcess.WEBHOOK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.e2e.controlplane.AuditEntry;
 import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Installation;
 import io.fleetgate.e2e.installation.InstallationExtension;
 import io.fleetgate.e2e.installation.TestNamespace;
+import io.fleetgate.e2e.process.Poll;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The lifecycle of a config: the admission requests it causes, what it denies, and which process writes what. */
 @ExtendWith(InstallationExtension.class)
 class WatchedAdmissionE2E {
+    private static final List<String> USERS =
+            List.of(FleetgateProcess.userOf(WEBHOOK), FleetgateProcess.userOf(OPERATOR));
+
     private static final String ROLE = """
             apiVersion: rbac.authorization.k8s.io/v1
             kind: ClusterRole
@@ -83,16 +87,29 @@ class WatchedAdmissionE2E {
         installation.controlPlane().apply(ROLE);
         namespace = installation.newNamespace("validated");
         namespace.store(MAY_APPLY);
+        for (String user : USERS) {
+            installation.controlPlane().awaitAllowed(user, "watch", "ingresses", namespace.name());
+        }
+        installation
+                .controlPlane()
+                .awaitAllowed(FleetgateProcess.userOf(OPERATOR), "patch", "configmaps", namespace.name());
         position = installation.controlPlane().auditLog().length();
         operator = FleetgateProcess.start(installation.controlPlane(), OPERATOR, "operator-" + namespace.name());
     }
 
     @AfterEach
     void stop() throws IOException, InterruptedException {
-        namespace.kubectl("delete", "haproxytemplateconfig", "--all", "--ignore-not-found");
-        operator.close();
-        namespace.kubectl("delete", "clusterrole", "e2e-ingresses");
-        installation.webhook().await(() -> !permitted().contains("ingresses"));
+        try (FleetgateProcess _ = operator) {
+            namespace.kubectl("delete", "haproxytemplateconfig", "--all", "--ignore-not-found");
+        } finally {
+            installation
+                    .controlPlane()
+                    .kubectl("delete", "clusterrole", "e2e-ingresses")
+                    .output();
+            for (String user : USERS) {
+                installation.controlPlane().awaitForbidden(user, "watch", "ingresses", "default");
+            }
+        }
     }
 
     @Test
@@ -127,15 +144,15 @@ class WatchedAdmissionE2E {
 
         var log = installation.controlPlane().auditLog();
         assertThat(log.writesOf(FleetgateProcess.userOf(WEBHOOK))).isEmpty();
-        assertThat(log.entriesFrom(position)
-                        .filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR)))
-                        .filter(AuditEntry::isWrite)
-                        .filter(entry -> !Set.of("leases", "events").contains(entry.resource()))
-                        // The operator also reconciles the fleets that earlier tests left behind.
-                        .filter(entry -> !entry.group().equals(SolarKinds.GROUP))
-                        .map(AuditEntry::name)
-                        .distinct())
-                .containsExactlyInAnyOrder("fleetgate-watched", "edge", "edge-inventory-0", "shop");
+        Poll.untilAsserted(() -> {
+            assertThat(log.entriesFrom(position)
+                            .filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR)))
+                            .filter(AuditEntry::isWrite)
+                            .filter(entry -> !Set.of("leases", "events").contains(entry.resource()))
+                            .map(AuditEntry::name)
+                            .distinct())
+                    .containsExactlyInAnyOrder("fleetgate-watched", "edge", "edge-inventory-0", "shop");
+        });
         assertThat(log.entriesFrom(position).filter(entry -> entry.user().equals(FleetgateProcess.userOf(OPERATOR))))
                 .noneMatch(AuditEntry::isForbidden);
     }
@@ -145,13 +162,6 @@ class WatchedAdmissionE2E {
         var denied = namespace.apply(CONFIG.replace("{% endfor %}", ""));
 
         assertThat(denied.stderr()).contains("spec.k8sResources.hosts.template: line ");
-    }
-
-    /** What both processes may read besides the fleet. The API server updates it shortly after a role is deleted. */
-    private String permitted() throws IOException, InterruptedException {
-        return namespace
-                .kubectl("get", "clusterrole", "fleetgate-webhook-watched", "fleetgate-operator-configs", "-o", "json")
-                .output();
     }
 
     private String registered() throws IOException, InterruptedException {

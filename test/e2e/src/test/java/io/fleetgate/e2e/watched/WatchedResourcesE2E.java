@@ -14,6 +14,7 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.installation.FleetgateProcess;
 import io.fleetgate.e2e.installation.Installation;
 import io.fleetgate.e2e.installation.InstallationExtension;
 import io.fleetgate.e2e.process.ManagedProcess;
@@ -108,7 +109,7 @@ class WatchedResourcesE2E {
 
             controlPlane.apply(CRD);
             controlPlane
-                    .kubectl("wait", "--for=condition=Established", "--timeout=30s", "crd", "routes.e2e.fleetgate.io")
+                    .kubectl("wait", "--for=condition=Established", "--timeout=80s", "crd", "routes.e2e.fleetgate.io")
                     .output();
             controlPlane.apply("{apiVersion: e2e.fleetgate.io/v1, kind: Route, metadata: {name: r, namespace: "
                     + namespace + "}}");
@@ -126,10 +127,9 @@ class WatchedResourcesE2E {
             controlPlane
                     .kubectl("delete", "clusterrole/e2e-watched", "clusterrolebinding/e2e-watcher")
                     .succeeded();
-            await(() -> !controlPlane
-                    .kubectl("get", "clusterrole", "fleetgate-webhook-watched", "-o", "json")
-                    .output()
-                    .contains("routes"));
+            for (String program : List.of(FleetgateProcess.WEBHOOK, FleetgateProcess.OPERATOR)) {
+                controlPlane.awaitForbidden(FleetgateProcess.userOf(program), "watch", "endpointslices", "default");
+            }
         }
     }
 

@@ -1,4 +1,4 @@
-package io.fleetgate.e2e.access;
+package io.fleetgate.e2e.installation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

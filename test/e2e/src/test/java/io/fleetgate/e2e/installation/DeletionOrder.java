@@ -1,4 +1,4 @@
-package io.fleetgate.e2e.access;
+package io.fleetgate.e2e.installation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.e2e.controlplane.AuditEntry;
