@@ -4,8 +4,9 @@ import io.fleetgate.admission.Feature;
 import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.write.StepType;
 import io.fleetgate.operator.config.CertificateSettings;
-import io.fleetgate.rollout.reconcile.StepType;
+import io.fleetgate.rollout.reconcile.WritableKinds;
 import io.fleetgate.templates.webhookconfig.WebhookConfigDocument;
 import io.fleetgate.tenancy.Tenancy;
 import java.util.Arrays;
@@ -30,7 +31,7 @@ public final class OperatorAccess {
             new AccessRule("Record Events.", "events.k8s.io", List.of("events"), List.of(), List.of("create"));
 
     private static final List<AccessRule> WRITING = Arrays.stream(StepType.values())
-            .filter(type -> !type.kinds().isEmpty())
+            .filter(type -> !WritableKinds.of(type).isEmpty())
             .map(OperatorAccess::writing)
             .distinct() // owner references and finalizers are patched under the same rule
             .toList();
@@ -221,7 +222,9 @@ public final class OperatorAccess {
         return new AccessRule(
                 purpose,
                 SolarKinds.GROUP,
-                type.kinds().stream().map(kind -> kind.plural() + subresource).toList(),
+                WritableKinds.of(type).stream()
+                        .map(kind -> kind.plural() + subresource)
+                        .toList(),
                 List.of(),
                 List.of(verb));
     }

@@ -1,7 +1,7 @@
 package io.fleetgate.operator.rollout;
 
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.rollout.reconcile.Step;
 
 /** Sends one write through the write gateway, and may log it or record an Event. */
 @FunctionalInterface

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.templates.webhookconfig.WebhookConfigDocument;
 import java.util.ArrayList;
 import java.util.List;

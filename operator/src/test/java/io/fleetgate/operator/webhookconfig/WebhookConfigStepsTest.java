@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

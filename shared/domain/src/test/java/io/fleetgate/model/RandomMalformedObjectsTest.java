@@ -7,9 +7,10 @@ import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.MalformedObject;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.store.UndecidableException;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Rounds;
 import io.fleetgate.rollout.reconcile.Reconciliation;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import io.fleetgate.rollout.reconcile.WorkItems;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
@@ -122,8 +123,9 @@ class RandomMalformedObjectsTest {
             case Step.SetSpec(FleetObject<?> object, var spec) -> "spec " + ObjectId.of(object) + " " + spec;
             case Step.Apply(ObjectId id, var document) -> "apply " + id + " " + document;
             case Step.Delete(FleetObject<?> object) -> "delete " + ObjectId.of(object);
-            case Step.DeleteTag tag -> "delete tag of " + tag.id();
-            case Step.KeepTag tag -> "keep tag of " + tag.id();
+            case TagStep.DeleteTag tag -> "delete tag of " + tag.id();
+            case TagStep.KeepTag tag -> "keep tag of " + tag.id();
+            default -> throw new AssertionError("unknown step " + step);
         };
     }
 }

@@ -7,7 +7,8 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,7 +40,7 @@ final class SimulatedCluster {
             case Step.Create(ObjectId id, ObjectNode document) -> create(id, document);
             case Step.Delete(FleetObject<?> object) -> delete(object);
             case Step.SetFinalizers(FleetObject<?> object, List<String> finalizers) -> finalize(object, finalizers);
-            case Step.OfTag tag -> write(tag.whenDone());
+            case TagStep tag -> write(tag.whenDone());
             case Step.ReplaceStatus _ -> throw new AssertionError("only the renderer replaces a status");
             case Step.SetSpec(FleetObject<?> object, ObjectNode spec) -> {
                 ObjectNode after = copy(object);
@@ -54,6 +55,7 @@ final class SimulatedCluster {
             case Step.SetStatus(FleetObject<?> object, ObjectNode status, Set<String> removed) ->
                 report(object, status, removed);
             case Step.Apply apply -> throw new IllegalArgumentException("is not of the fleet: " + apply.id());
+            default -> throw new AssertionError("unknown step " + step);
         };
     }
 

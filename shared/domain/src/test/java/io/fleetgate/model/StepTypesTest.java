@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.Kind;
-import io.fleetgate.rollout.reconcile.Step;
-import io.fleetgate.rollout.reconcile.StepType;
+import io.fleetgate.core.write.Step;
+import io.fleetgate.core.write.StepType;
+import io.fleetgate.rollout.reconcile.TagStep;
+import io.fleetgate.rollout.reconcile.WritableKinds;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -36,7 +38,7 @@ class StepTypesTest {
 
         assertThat(taken)
                 .isEqualTo(Arrays.stream(StepType.values())
-                        .flatMap(type -> type.kinds().stream().map(kind -> name(type, kind)))
+                        .flatMap(type -> WritableKinds.of(type).stream().map(kind -> name(type, kind)))
                         .collect(Collectors.toCollection(TreeSet::new)));
     }
 
@@ -57,7 +59,8 @@ class StepTypesTest {
     private static String name(Step step) {
         return switch (step) {
             case Step.Write write -> name(StepType.of(write), write.id().kind());
-            case Step.OfTag tag -> name(tag.whenDone());
+            case TagStep tag -> name(tag.whenDone());
+            default -> throw new AssertionError("unknown step " + step);
         };
     }
 

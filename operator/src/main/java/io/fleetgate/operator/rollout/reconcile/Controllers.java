@@ -2,8 +2,8 @@ package io.fleetgate.operator.rollout.reconcile;
 
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.config.ControllerName;
-import io.fleetgate.rollout.reconcile.Step;
 import java.util.Map;
 
 /** Maps a write to the controller that is responsible for it. */

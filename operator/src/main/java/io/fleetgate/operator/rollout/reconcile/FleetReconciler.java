@@ -1,13 +1,13 @@
 package io.fleetgate.operator.rollout.reconcile;
 
 import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.core.queue.Priority;
 import io.fleetgate.operator.runtime.controller.Controller;
 import io.fleetgate.operator.runtime.controller.ReconcileResult;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
 import io.fleetgate.operator.runtime.queue.QueueDepth;
 import io.fleetgate.operator.runtime.queue.RepeatLimiter;
 import io.fleetgate.operator.runtime.queue.WorkQueue;
-import io.fleetgate.rollout.reconcile.Priority;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

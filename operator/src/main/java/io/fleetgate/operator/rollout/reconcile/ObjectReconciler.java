@@ -4,15 +4,16 @@ import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.core.queue.Priority;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.Scope;
 import io.fleetgate.operator.rollout.tag.TagCleanup;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
-import io.fleetgate.rollout.reconcile.Priority;
 import io.fleetgate.rollout.reconcile.Reconciliation;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import java.time.Duration;
@@ -135,11 +136,12 @@ public final class ObjectReconciler implements AutoCloseable {
     private Outcome perform(Step step, Snapshot fleet, Priority priority) throws InterruptedException {
         return switch (step) {
             case Step.Write write -> write(write, fleet, priority);
-            case Step.OfTag tag -> {
+            case TagStep tag -> {
                 Outcome outcome = tags.deletion().orElseThrow().perform(tag, write -> write(write, fleet, priority));
                 observer.performed(tag, outcome, fleet);
                 yield outcome;
             }
+            default -> throw new IllegalArgumentException("not a rollout step: " + step.getClass());
         };
     }
 

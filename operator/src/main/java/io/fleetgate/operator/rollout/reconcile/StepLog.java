@@ -1,8 +1,8 @@
 package io.fleetgate.operator.rollout.reconcile;
 
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.rollout.reconcile.Step;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;

@@ -1,6 +1,7 @@
 package io.fleetgate.operator.rollout.renderer;
 
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.rollout.StepWriter;
 import io.fleetgate.operator.runtime.controller.Controller;
 import io.fleetgate.operator.runtime.controller.ReconcileResult;
@@ -13,7 +14,6 @@ import io.fleetgate.rollout.chart.UnpushedTask;
 import io.fleetgate.rollout.chart.artifact.RenderIndexes;
 import io.fleetgate.rollout.chart.name.RegistryAddress;
 import io.fleetgate.rollout.chart.task.RenderResult;
-import io.fleetgate.rollout.reconcile.Step;
 import io.fleetgate.rollout.reconcile.TaskReport;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import java.time.Duration;

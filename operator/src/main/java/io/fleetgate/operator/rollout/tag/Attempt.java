@@ -7,7 +7,7 @@ import io.fleetgate.operator.runtime.queue.RegistryLimiter;
 import io.fleetgate.rollout.chart.artifact.RegistryOptions;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
 import io.fleetgate.rollout.chart.name.RenderNames;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import java.util.Optional;
 
 /**
@@ -31,13 +31,13 @@ record Attempt(
         CHECK
     }
 
-    static Attempt of(Step.OfTag step) {
+    static Attempt of(TagStep step) {
         RegistrySpec spec = step.credentials().registry().spec();
         ObjectKey registry = step.credentials().registry().key();
         return new Attempt(
                 switch (step) {
-                    case Step.DeleteTag _ -> Purpose.DELETE;
-                    case Step.KeepTag _ -> Purpose.CHECK;
+                    case TagStep.DeleteTag _ -> Purpose.DELETE;
+                    case TagStep.KeepTag _ -> Purpose.CHECK;
                 },
                 step.object().metadata().uid(),
                 step.object().key(),

@@ -5,7 +5,7 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.reconcile.TagRetention;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,11 +3,12 @@ package io.fleetgate.operator.rollout.tag;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.rollout.StepWriter;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.rollout.chart.BootstrapSuccession;
 import io.fleetgate.rollout.chart.artifact.RegistryOptions;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import java.util.Optional;
 
 /**
@@ -20,7 +21,7 @@ public record TagCleanup(Optional<TagDeletion> deletion, GracePeriod grace, Aban
 
     /** Returns the step to take in place of this one, or empty while it has to wait. */
     public Optional<Step> due(Step step, Snapshot fleet) {
-        if (step instanceof Step.OfTag tag && isKept(tag, fleet)) {
+        if (step instanceof TagStep tag && isKept(tag, fleet)) {
             return Optional.of(tag.whenDone());
         }
         return deletion.isEmpty() ? Optional.of(step) : grace.apply(step, fleet);
@@ -32,10 +33,10 @@ public record TagCleanup(Optional<TagDeletion> deletion, GracePeriod grace, Aban
         return abandoned.release(artifact, grace.isRegistryGone(artifact, fleet), writer);
     }
 
-    private boolean isKept(Step.OfTag tag, Snapshot fleet) {
+    private boolean isKept(TagStep tag, Snapshot fleet) {
         return deletion.isEmpty()
                 || RegistryOptions.keepsTags(tag.credentials().registry())
-                || (tag instanceof Step.DeleteTag && BootstrapSuccession.isRunning(fleet, tag.object()));
+                || (tag instanceof TagStep.DeleteTag && BootstrapSuccession.isRunning(fleet, tag.object()));
     }
 
     @Override

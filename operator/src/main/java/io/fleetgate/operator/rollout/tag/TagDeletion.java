@@ -6,6 +6,7 @@ import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.core.condition.ConditionReason;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.oci.Login;
 import io.fleetgate.operator.oci.RegistryClient;
 import io.fleetgate.operator.oci.RegistryException;
@@ -17,7 +18,7 @@ import io.fleetgate.operator.rollout.credentials.RegistrySecrets;
 import io.fleetgate.operator.rollout.credentials.UnusableCredentialsException;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.rollout.chart.BootstrapSuccession;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class TagDeletion implements AutoCloseable {
     }
 
     /** Starts or continues a step. Does not wait for the registry. */
-    public Outcome perform(Step.OfTag step, StepWriter writer) throws InterruptedException {
+    public Outcome perform(TagStep step, StepWriter writer) throws InterruptedException {
         if (attempts.isBeingDeleted(step.object().metadata().uid())) {
             return new Outcome.Postponed("the registry has not answered yet", FALLBACK_RETRY);
         }
@@ -100,7 +101,7 @@ public final class TagDeletion implements AutoCloseable {
         attempts.close();
     }
 
-    private Outcome finish(Step.OfTag step, Attempt attempt, TagResponse answer, StepWriter writer)
+    private Outcome finish(TagStep step, Attempt attempt, TagResponse answer, StepWriter writer)
             throws InterruptedException {
         return switch (answer) {
             case TagResponse.Deleted _, TagResponse.Absent _ -> {
@@ -123,7 +124,7 @@ public final class TagDeletion implements AutoCloseable {
     }
 
     /** Writes the final step last. After a crash in between, the next reconcile finds the tag missing again. */
-    private static Outcome gone(Step.OfTag step, StepWriter writer) throws InterruptedException {
+    private static Outcome gone(TagStep step, StepWriter writer) throws InterruptedException {
         for (Step.Delete delete : step.whenGone()) {
             Outcome outcome = writer.write(delete);
             if (!(outcome instanceof Outcome.Deleted

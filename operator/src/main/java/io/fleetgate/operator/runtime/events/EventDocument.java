@@ -11,7 +11,7 @@ import io.fleetgate.core.object.NewObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.text.PrintableText;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;

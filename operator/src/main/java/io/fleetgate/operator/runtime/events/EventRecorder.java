@@ -2,9 +2,9 @@ package io.fleetgate.operator.runtime.events;
 
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.rollout.reconcile.StepObserver;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.rollout.reconcile.Step;
 import io.github.bucket4j.TimeMeter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

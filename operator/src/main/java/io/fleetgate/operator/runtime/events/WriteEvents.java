@@ -5,8 +5,9 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.text.FirstFew;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -33,13 +34,13 @@ final class WriteEvents {
     static List<PendingEvent> of(Step step, Outcome outcome, Snapshot fleet) {
         return switch (step) {
             case Step.Write write -> new WriteEvents(write, fleet).of(outcome).toList();
-            case Step.DeleteTag deletion -> ofTag(deletion, outcome);
-            case Step.KeepTag _ -> List.of();
+            case TagStep.DeleteTag deletion -> ofTag(deletion, outcome);
+            default -> List.of();
         };
     }
 
     /** The writes that follow a tag deletion produce their own Events. */
-    private static List<PendingEvent> ofTag(Step.DeleteTag deletion, Outcome outcome) {
+    private static List<PendingEvent> ofTag(TagStep.DeleteTag deletion, Outcome outcome) {
         return outcome instanceof Outcome.Written || outcome instanceof Outcome.Deleted
                 ? List.of(PendingEvent.normal(
                         EventSubject.of(deletion.object()),

@@ -1,6 +1,6 @@
 package io.fleetgate.operator.runtime.queue;
 
-import io.fleetgate.rollout.reconcile.Priority;
+import io.fleetgate.core.queue.Priority;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.SequencedSet;

@@ -1,6 +1,6 @@
 package io.fleetgate.operator.runtime.queue;
 
-import io.fleetgate.rollout.reconcile.Priority;
+import io.fleetgate.core.queue.Priority;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

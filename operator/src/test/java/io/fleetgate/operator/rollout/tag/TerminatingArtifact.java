@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.operator.oci.FakeRegistry;
 import io.fleetgate.operator.oci.RegistryClient;
@@ -12,7 +13,7 @@ import io.fleetgate.operator.oci.TokenServers;
 import io.fleetgate.operator.oci.http.Network;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.rollout.reconcile.TagStep;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,7 +86,7 @@ final class TerminatingArtifact implements AutoCloseable {
     }
 
     /** Repeats the step until the registry has responded. */
-    Outcome perform(Step.DeleteTag step) throws InterruptedException {
+    Outcome perform(TagStep.DeleteTag step) throws InterruptedException {
         Outcome outcome;
         do {
             outcome = begin(step);
@@ -94,7 +95,7 @@ final class TerminatingArtifact implements AutoCloseable {
     }
 
     /** Runs the step once, without waiting for the registry. */
-    Outcome begin(Step.DeleteTag step) throws InterruptedException {
+    Outcome begin(TagStep.DeleteTag step) throws InterruptedException {
         return deletion.perform(step, write -> {
             written.add(write);
             return new Outcome.Deleted();
@@ -106,11 +107,11 @@ final class TerminatingArtifact implements AutoCloseable {
         return ((Step.SetStatus) written.getFirst()).status().path("conditions").toString();
     }
 
-    Step.DeleteTag withRegistrySecret() {
+    TagStep.DeleteTag withRegistrySecret() {
         return step(new TagCredentials.OfRegistry(SolarKinds.REGISTRY.cast(registryObject())));
     }
 
-    Step.DeleteTag anonymous() {
+    TagStep.DeleteTag anonymous() {
         return step(new TagCredentials.Anonymous(SolarKinds.REGISTRY.cast(registryObject())));
     }
 
@@ -133,10 +134,10 @@ final class TerminatingArtifact implements AutoCloseable {
         server.close();
     }
 
-    private Step.DeleteTag step(TagCredentials.Given credentials) {
+    private TagStep.DeleteTag step(TagCredentials.Given credentials) {
         ObjectNode artifact =
                 server.fleet().find(SolarKinds.RENDER_ARTIFACT, "fleet", "web").orElseThrow();
-        return new Step.DeleteTag(
+        return new TagStep.DeleteTag(
                 FleetObject.read(SolarKinds.RENDER_ARTIFACT, artifact), credentials, List.of(), List.of());
     }
 

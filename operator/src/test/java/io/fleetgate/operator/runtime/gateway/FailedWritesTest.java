@@ -1,8 +1,8 @@
 package io.fleetgate.operator.runtime.gateway;
 
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.runtime.gateway.Outcome.Conflict;
 import io.fleetgate.operator.runtime.gateway.Outcome.Conflict.Why;
-import io.fleetgate.rollout.reconcile.Step;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,7 +2,7 @@ package io.fleetgate.operator.runtime.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import java.util.List;
 
 /** A test case: the response to a write, the expected outcome and the expected observer calls. */

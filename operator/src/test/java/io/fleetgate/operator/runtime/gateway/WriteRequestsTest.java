@@ -10,7 +10,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.write.ObjectWrite;
-import io.fleetgate.rollout.reconcile.Step;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.templates.webhookconfig.WebhookConfigDocument;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.fleetgate.operator.runtime.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.rollout.reconcile.Priority;
+import io.fleetgate.core.queue.Priority;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

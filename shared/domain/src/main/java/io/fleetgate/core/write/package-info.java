@@ -1,4 +1,4 @@
-/** The model of a write to the API server. Every feature produces it, and the operator's gateway sends it. */
+/** Writes to the API server, as values. Every feature produces them, and the operator's gateway sends them. */
 @NullMarked
 package io.fleetgate.core.write;
 

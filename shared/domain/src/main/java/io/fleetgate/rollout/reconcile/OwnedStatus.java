@@ -8,6 +8,7 @@ import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.condition.Readiness;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.desired.FleetReadiness;
 import java.util.List;
 import java.util.Map;

@@ -3,9 +3,11 @@ package io.fleetgate.rollout.reconcile;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.core.queue.Priority;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.StepType;
 import io.fleetgate.rollout.reference.Ownership;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -106,6 +108,6 @@ public final class Priorities {
     private static boolean isGenerated(FleetObject<?> object) {
         return object.kind().equals(SolarKinds.RELEASE_BINDING)
                 ? !Ownership.profileOf(SolarKinds.RELEASE_BINDING.cast(object)).isEmpty()
-                : StepType.CREATE.isPossible(object.kind());
+                : WritableKinds.allows(StepType.CREATE, object.kind());
     }
 }

@@ -8,6 +8,8 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.Part;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
+import io.fleetgate.core.write.StepType;
 import io.fleetgate.rollout.desired.DesiredState;
 import io.fleetgate.rollout.desired.state.ObjectState;
 import io.fleetgate.rollout.reference.Finalizers;
@@ -85,7 +87,7 @@ public final class Reconciliation {
      */
     private Optional<Step> freeName(ObjectId item, FleetObject<?> occupant, ObjectState.Created created) {
         return created.replaced().isPresent() || WorkItems.of(occupant).equals(item)
-                ? remove(occupant).map(step -> step instanceof Step.DeleteTag tag ? tag.kept() : step)
+                ? remove(occupant).map(step -> step instanceof TagStep.DeleteTag tag ? tag.kept() : step)
                 : Optional.empty();
     }
 
@@ -104,7 +106,7 @@ public final class Reconciliation {
         if (object.isTerminating()) {
             return finalizers(object, Finalizers.foreign(object).toList());
         }
-        return StepType.DELETE.isPossible(object.kind()) && order.mayDelete(object)
+        return WritableKinds.allows(StepType.DELETE, object.kind()) && order.mayDelete(object)
                 ? Optional.of(tags.before(new Step.Delete(object)))
                 : Optional.empty();
     }

@@ -5,6 +5,7 @@ import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.chart.artifact.RenderIndexes;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
 import io.fleetgate.rollout.chart.task.TaskState;
@@ -69,9 +70,9 @@ final class TagOrder {
     }
 
     /** Empty if the registry must not be contacted. */
-    private Optional<Step.DeleteTag> deleteTag(FleetObject<RenderArtifactSpec> artifact, Step.SetFinalizers write) {
+    private Optional<TagStep.DeleteTag> deleteTag(FleetObject<RenderArtifactSpec> artifact, Step.SetFinalizers write) {
         return TagCredentials.of(snapshot, artifact) instanceof TagCredentials.Given given
-                ? Optional.of(new Step.DeleteTag(artifact, given, write.finalizers(), pushers(artifact)))
+                ? Optional.of(new TagStep.DeleteTag(artifact, given, write.finalizers(), pushers(artifact)))
                 : Optional.empty();
     }
 

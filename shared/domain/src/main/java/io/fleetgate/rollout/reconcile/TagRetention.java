@@ -5,6 +5,7 @@ import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.chart.artifact.RegistryOptions;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
 import io.fleetgate.rollout.chart.task.Conditions;

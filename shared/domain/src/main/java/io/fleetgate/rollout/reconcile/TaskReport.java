@@ -9,6 +9,7 @@ import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.condition.StatusDocument;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.chart.name.ChartAddress;
 import io.fleetgate.rollout.chart.task.RenderResult;
 import io.fleetgate.rollout.chart.task.TaskPhase;

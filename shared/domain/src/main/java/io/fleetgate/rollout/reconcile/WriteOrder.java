@@ -12,6 +12,7 @@ import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.object.Part;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.binding.EffectiveBinding;
 import io.fleetgate.rollout.chart.artifact.RenderIndexes;
 import io.fleetgate.rollout.chart.name.RenderNames;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.RolloutPolicy;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
 import java.util.Optional;

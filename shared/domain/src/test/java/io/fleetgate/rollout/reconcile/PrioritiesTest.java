@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.queue.Priority;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Snapshot;

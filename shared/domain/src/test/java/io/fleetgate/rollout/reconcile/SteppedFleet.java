@@ -10,6 +10,7 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.core.store.MalformedObject;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.SettlingFleet;
 import io.fleetgate.fixture.Yaml;
@@ -132,14 +133,15 @@ record SteppedFleet(Snapshot snapshot) {
             case Step.Delete _ -> "delete " + kind;
             case Step.SetFinalizers(var _, var finalizers) ->
                 kind + " finalizers: " + String.join(", ", finalizers).replace(PREFIX, "");
-            case Step.DeleteTag tag -> "delete tag " + tag.object().spec().tag();
-            case Step.KeepTag tag -> "keep tag " + tag.object().spec().tag();
+            case TagStep.DeleteTag tag -> "delete tag " + tag.object().spec().tag();
+            case TagStep.KeepTag tag -> "keep tag " + tag.object().spec().tag();
             case Step.ReplaceStatus _ -> kind + " status replaced";
             case Step.SetSpec _ -> kind + " spec";
             case Step.SetOwners _ -> kind + " owners";
             case Step.Apply _ -> "apply " + kind;
             case Step.SetStatus(var _, var status, var _) ->
                 kind + " status: " + String.join(", ", (Iterable<String>) status::fieldNames);
+            default -> throw new AssertionError("unknown step " + step);
         };
     }
 

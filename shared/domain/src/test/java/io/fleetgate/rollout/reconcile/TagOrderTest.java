@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.condition.ConditionReason;
 import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
@@ -33,7 +34,7 @@ class TagOrderTest {
 
     @Test
     void tagIsDeletedBeforeTheFinalizerIsRemoved() {
-        assertThat(next(TERMINATING)).isInstanceOfSatisfying(Step.DeleteTag.class, tag -> {
+        assertThat(next(TERMINATING)).isInstanceOfSatisfying(TagStep.DeleteTag.class, tag -> {
             assertThat(tag.object().spec().tag()).isEqualTo("v1");
             assertThat(tag.credentials().registry().key()).isEqualTo(Fleet.key("ns/deploy"));
             assertThat(tag.whenDone().finalizers()).isEmpty();
@@ -51,7 +52,7 @@ class TagOrderTest {
 
     @Test
     void boundArtifactKeepsItsTag() {
-        assertThat(steps(REGISTRY + TERMINATING + BINDING)).noneMatch(Step.DeleteTag.class::isInstance);
+        assertThat(steps(REGISTRY + TERMINATING + BINDING)).noneMatch(TagStep.DeleteTag.class::isInstance);
     }
 
     @Test
@@ -64,7 +65,7 @@ class TagOrderTest {
         assertThat(steps(REGISTRY + TERMINATING + respelled))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        Step.KeepTag.class,
+                        TagStep.KeepTag.class,
                         tag -> assertThat(tag.whenDone().finalizers()).isEmpty());
     }
 
@@ -73,8 +74,8 @@ class TagOrderTest {
         String first = TERMINATING.replace("name: web", "name: a");
         String last = TERMINATING.replace("name: web", "name: z");
 
-        assertThat(next(TERMINATING + first)).isInstanceOf(Step.DeleteTag.class);
-        assertThat(next(TERMINATING + last)).isInstanceOf(Step.KeepTag.class);
+        assertThat(next(TERMINATING + first)).isInstanceOf(TagStep.DeleteTag.class);
+        assertThat(next(TERMINATING + last)).isInstanceOf(TagStep.KeepTag.class);
     }
 
     @Test
@@ -92,7 +93,7 @@ class TagOrderTest {
 
         assertThat(next(TERMINATING + pushing + pushed + failed + byHand))
                 .isInstanceOfSatisfying(
-                        Step.DeleteTag.class,
+                        TagStep.DeleteTag.class,
                         tag -> assertThat(tag.whenGone())
                                 .extracting(deletion -> deletion.object().name())
                                 .containsExactlyInAnyOrder("pushing", "pushed"));
@@ -105,12 +106,13 @@ class TagOrderTest {
 
         assertThat(next(TERMINATING + elsewhere))
                 .isInstanceOfSatisfying(
-                        Step.DeleteTag.class, tag -> assertThat(tag.whenGone()).isEmpty());
+                        TagStep.DeleteTag.class,
+                        tag -> assertThat(tag.whenGone()).isEmpty());
     }
 
     @Test
     void failureIsReportedAsBlockingAndKeepsOtherStatusFields() {
-        Step.DeleteTag tag = (Step.DeleteTag) next(TERMINATING + "status: {chartURL: u}\n");
+        TagStep.DeleteTag tag = (TagStep.DeleteTag) next(TERMINATING + "status: {chartURL: u}\n");
 
         Step.SetStatus report =
                 tag.whenFailed(ConditionReason.DELETE_FAILED, "r answers 500").orElseThrow();
@@ -135,14 +137,14 @@ class TagOrderTest {
 
         assertThat(next)
                 .isInstanceOfSatisfying(
-                        Step.DeleteTag.class,
+                        TagStep.DeleteTag.class,
                         tag -> assertThat(tag.whenFailed(ConditionReason.DELETE_FAILED, "m"))
                                 .isEmpty());
     }
 
     @Test
     void failureIsClearedOnceOnlyAForeignFinalizerRemains() {
-        assertThat(((Step.DeleteTag) next(HELD + FAILED)).whenDone().finalizers())
+        assertThat(((TagStep.DeleteTag) next(HELD + FAILED)).whenDone().finalizers())
                 .containsExactly("a.b/c");
 
         Step afterwards = next(HELD.replace(OWN + ", ", "") + FAILED);

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.reconcile;
+package io.fleetgate.core.queue;
 
 /** How soon a key is reconciled, the soonest first. */
 public enum Priority {

@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.reconcile;
+package io.fleetgate.core.write;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.MergePatch;
 import io.fleetgate.core.object.ObjectId;
-import io.fleetgate.core.write.ObjectWrite;
 import io.fleetgate.core.write.ObjectWrite.Verb;
 import java.time.Instant;
 

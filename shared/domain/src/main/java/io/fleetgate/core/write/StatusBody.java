@@ -1,4 +1,4 @@
-package io.fleetgate.rollout.reconcile;
+package io.fleetgate.core.write;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
