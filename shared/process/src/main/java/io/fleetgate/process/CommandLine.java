@@ -60,7 +60,7 @@ public final class CommandLine {
         settings.values().forEach(setting -> values.put(setting.name(), setting.defaultValue()));
         String file = parsed.matchedOptionValue(CONFIG.name(), "");
         if (!file.isEmpty()) {
-            values.putAll(SettingsFile.read(Path.of(file), settings.keySet(), problems));
+            values.putAll(SettingsFile.read(Path.of(file), settings.values(), problems));
         }
         settings.keySet().stream()
                 .filter(parsed::hasMatchedOption)
@@ -83,11 +83,11 @@ public final class CommandLine {
                     // Already reported above.
                 }
                 case OverwrittenOptionException twice ->
-                    problems.add(((OptionSpec) twice.getOverwritten()).longestName() + " is given twice; give it once");
+                    problems.add(((OptionSpec) twice.getOverwritten()).names()[0] + " is given twice; give it once");
                 case MissingParameterException missing
                 when missing.getMissing().getFirst() instanceof OptionSpec option ->
-                    problems.add(option.longestName() + " needs a value: " + option.longestName() + "="
-                            + option.paramLabel());
+                    problems.add(
+                            option.names()[0] + " needs a value: " + option.names()[0] + "=" + option.paramLabel());
                 default -> problems.add(String.valueOf(error.getMessage()));
             }
         }

@@ -22,7 +22,8 @@ public final class Options {
 
     public static OptionSpec.Builder of(Setting setting) {
         String byDefault = setting.defaultValue().isEmpty() ? "" : " Default: " + setting.defaultValue() + ".";
-        return OptionSpec.builder("--" + setting.name())
+        return OptionSpec.builder(
+                        setting.names().stream().map(name -> "--" + name).toArray(String[]::new))
                 .type(String.class)
                 .paramLabel(setting.valueName())
                 .description(setting.description().replace("%", "%%") + byDefault);

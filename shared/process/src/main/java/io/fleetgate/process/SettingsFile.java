@@ -6,17 +6,20 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** A settings file: {@code name: VALUE} lines, empty lines, and lines that start with {@code #}. */
 final class SettingsFile {
 
     private SettingsFile() {}
 
-    static Map<String, String> read(Path file, Set<String> known, List<String> problems) {
+    static Map<String, String> read(Path file, Collection<Setting> settings, List<String> problems) {
+        Map<String, String> known = new HashMap<>();
+        settings.forEach(setting -> setting.names().forEach(name -> known.put(name, setting.name())));
         Map<String, String> values = new LinkedHashMap<>();
         int number = 0;
         for (String line : lines(file, problems)) {
@@ -28,12 +31,13 @@ final class SettingsFile {
             String where = file + ":" + number + ": ";
             int colon = text.indexOf(':');
             String name = colon < 0 ? text : text.substring(0, colon).strip();
+            String setting = known.get(name);
             if (colon < 0) {
                 problems.add(where + "not a setting; write `name: VALUE`");
-            } else if (!known.contains(name) || name.equals("config")) {
+            } else if (setting == null || name.equals("config")) {
                 problems.add(where + "unknown setting " + name + "; --help lists the settings");
-            } else if (values.put(name, unquoted(text.substring(colon + 1).strip())) != null) {
-                problems.add(where + name + " is set twice; set it once");
+            } else if (values.put(setting, unquoted(text.substring(colon + 1).strip())) != null) {
+                problems.add(where + setting + " is set twice; set it once");
             }
         }
         return values;

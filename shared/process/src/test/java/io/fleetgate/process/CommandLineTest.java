@@ -15,7 +15,7 @@ class CommandLineTest {
             "Does something.",
             List.of(
                     new Setting("listen", "HOST:PORT", "127.0.0.1:1", "Where to listen."),
-                    new Setting("store", "PATH", "", "What to read.")));
+                    new Setting("store", "PATH", "", "What to read.", List.of("source-path"))));
 
     @TempDir
     private Path folder;
@@ -30,6 +30,23 @@ class CommandLineTest {
     void aValueFollowsAnEqualsSignOrASpace() {
         assertThat(value("store", "--store=a=b")).isEqualTo("a=b");
         assertThat(value("store", "--store", "a")).isEqualTo("a");
+    }
+
+    @Test
+    void anAliasSetsTheSameSetting() throws IOException {
+        Path file = write("source-path: from file\n");
+
+        assertThat(value("store", "--source-path=a")).isEqualTo("a");
+        assertThat(value("store", "--config=" + file)).isEqualTo("from file");
+        assertThat(value("store", "--config=" + file, "--store=b")).isEqualTo("b");
+    }
+
+    @Test
+    void aNameAndItsAliasCannotBothBeGiven() throws IOException {
+        Path file = write("store: a\nsource-path: b\n");
+
+        assertThat(problems("--store=a", "--source-path=b")).containsExactly("--store is given twice; give it once");
+        assertThat(problems("--config=" + file)).containsExactly(file + ":2: store is set twice; set it once");
     }
 
     @Test
