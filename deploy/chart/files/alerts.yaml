@@ -1,4 +1,4 @@
-# Each has its runbook in docs/operations/runbooks.md.
+# Each alert has a runbook in docs/operations/runbooks.md.
 groups:
   - name: fleetgate
     rules:
@@ -36,7 +36,7 @@ groups:
         expr: max by (kind) (fleetgate_store_set_aside_objects) > 0
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "A stored {{ $labels.kind }} cannot be read."}
+        annotations: {summary: "A stored {{ $labels.kind }} is malformed."}
       - alert: FleetgateCertificateExpiring
         expr: min(fleetgate_certificate_expiry_timestamp_seconds) - time() < 14 * 86400
         for: 15m
@@ -46,7 +46,7 @@ groups:
         expr: max(fleetgate_certificate_refused) == 1
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "The mounted certificates cannot be served."}
+        annotations: {summary: "The webhook rejects the mounted certificate."}
       - alert: FleetgateRotationStalled
         expr: max(fleetgate_operator_rotation_stalled) == 1
         for: 15m
@@ -81,7 +81,7 @@ groups:
         expr: max by (kind) (fleetgate_operator_deletion_blocked) > 0
         for: 1h
         labels: {severity: warning}
-        annotations: {summary: "A {{ $labels.kind }} stays Terminating."}
+        annotations: {summary: "The deletion of a {{ $labels.kind }} is blocked."}
       - alert: FleetgateTenantsUnguarded
         expr: min(fleetgate_operator_tenants_guarded) == 0
         for: 5m

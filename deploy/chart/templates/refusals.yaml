@@ -1,6 +1,6 @@
 {{- /* Validation that values.schema.json cannot express. Renders nothing. */}}
 {{- if not (or (include "fleetgate.enabled" (list . "rollouts")) (include "fleetgate.enabled" (list . "templates")) .Values.tenants.enabled) }}
-  {{- fail "rollouts.enabled: is false, and so are templates.enabled and tenants.enabled; enable at least one feature" }}
+  {{- fail "rollouts.enabled, templates.enabled and tenants.enabled are all false; enable at least one feature" }}
 {{- end }}
 
 {{- $mode := .Values.certificates.mode }}
@@ -22,11 +22,11 @@
 {{- end }}
 
 {{- if and .Values.webhook.pathSecret (not .Values.webhook.url) }}
-  {{- fail "webhook.pathSecret: is only used with webhook.url, because the operator writes the path of a Service; remove it" }}
+  {{- fail "webhook.pathSecret: is only used with webhook.url, because otherwise the operator generates the secret path; remove it" }}
 {{- end }}
 
 {{- if lt (int .Values.webhook.replicas) 2 }}
-  {{- fail "webhook.replicas: with fewer than 2, losing one Pod blocks every change to the fleet; run at least 2" }}
+  {{- fail "webhook.replicas: with fewer than 2 replicas, losing one Pod blocks every change to the fleet; run at least 2" }}
 {{- end }}
 
 {{- range $key, $component := dict "webhook" "webhook" "dryRun" "dry-run" }}
@@ -51,7 +51,7 @@
 {{- end }}
 
 {{- if and .Values.networkPolicy.monitoring (not .Values.networkPolicy.apiServers) }}
-  {{- fail "networkPolicy.apiServers: must be set with networkPolicy.monitoring, because the doctor connects through the API servers; list their addresses" }}
+  {{- fail "networkPolicy.apiServers: must be set with networkPolicy.monitoring, because `fleetgate doctor` connects through the API server; list the addresses of the API servers" }}
 {{- end }}
 
 {{- range $use, $entries := pick .Values.templates "watch" "apply" }}

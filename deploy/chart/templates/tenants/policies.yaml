@@ -74,43 +74,43 @@ spec:
           {"apiGroups": ["discovery.k8s.io"], "resources": ["endpointslices"], "verbs": ["get", "list", "watch"]}
         ]
   validations:
-    - message: the delegate writes nothing in a protected namespace
+    - message: the delegate may not write in a protected namespace
       reason: Forbidden
       expression: |-
         !request.namespace.matches(variables.protected)
-    - message: the delegate writes only objects with the expected names
+    - message: the delegate may write only objects with the expected names
       reason: Forbidden
       expression: |-
         object == null || variables.written in variables.names[request.kind.kind]
-    - message: the delegate touches no object of somebody else
+    - message: the delegate may not change or delete an object that it does not manage
       reason: Forbidden
       expression: |-
         oldObject == null
         || oldObject.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') == 'openbao-operator'
         || dyn(oldObject).metadata.?managedFields.orValue([]).exists(entry, entry.?manager.orValue('') == 'openbao-provisioner')
-    - message: what the delegate writes has the managed-by label, and gains neither owners nor finalizers
+    - message: the delegate must set the managed-by label, and may not change owner references or finalizers
       reason: Forbidden
       expression: |-
         object == null || (
           object.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') == 'openbao-operator'
           && dyn(object).metadata.?ownerReferences == (oldObject == null ? optional.none() : dyn(oldObject).metadata.?ownerReferences)
           && dyn(object).metadata.?finalizers == (oldObject == null ? optional.none() : dyn(oldObject).metadata.?finalizers))
-    - message: a RoleBinding of the delegate refers to the Role that goes with its name
+    - message: a RoleBinding of the delegate must refer to the Role that matches its name
       reason: Forbidden
       expression: |-
         !(variables.written in variables.roleOfBinding)
         || (dyn(object).roleRef.kind == 'Role' && dyn(object).roleRef.name == variables.roleOfBinding[variables.written])
-    - message: a RoleBinding of the delegate has the controller's ServiceAccount as its one subject
+    - message: a RoleBinding of the delegate must have the controller's ServiceAccount as its only subject
       reason: Forbidden
       expression: |-
         !(variables.written in variables.roleOfBinding)
         || dyn(object).?subjects.orValue([]).map(each, each.kind + ' ' + each.?namespace.orValue('') + '/' + each.name)
           == ['ServiceAccount ' + variables.subject]
-    - message: the core Role has exactly the expected rules
+    - message: the core Role must have exactly the expected rules
       reason: Forbidden
       expression: |-
         variables.written != 'openbao-operator-tenant-role' || variables.rules == variables.coreRules
-    - message: the reader Role may only get Secrets by name, and no root token or unseal key
+    - message: the reader Role may only get Secrets by name, and may not name a root token or unseal key
       reason: Forbidden
       expression: |-
         variables.written != 'openbao-operator-tenant-secrets-reader' || (
@@ -161,7 +161,7 @@ spec:
     - name: tenant-of-the-namespace
       expression: params.?status.provisionedNamespace.or(params.?spec.targetNamespace).orValue('') == request.namespace
   validations:
-    - message: the marker and the core Role are deleted only once every tenant of the namespace is
+    - message: the handoff marker and the core Role may be deleted only when every tenant of the namespace is being deleted
       reason: Forbidden
       expression: |-
         has(params.metadata.deletionTimestamp)
@@ -225,18 +225,18 @@ spec:
     - name: finalizer
       expression: "variables.isNamespace ? '' : 'openbao.org/openbaotenant-finalizer'"
   validations:
-    - message: the provisioner changes no protected namespace
+    - message: the provisioner may not change a protected namespace
       reason: Forbidden
       expression: |-
         !variables.isNamespace || !request.name.matches(variables.protected)
-    - message: the provisioner changes no label but the three of Pod Security, and these to restricted
+    - message: the provisioner may not change labels, except to set the three Pod Security labels to restricted
       reason: Forbidden
       expression: |-
         variables.before.metadata.?labels.orValue({}).all(key, key in variables.after.metadata.?labels.orValue({}))
         && variables.after.metadata.?labels.orValue({}).all(key,
           variables.after.metadata.labels[?key] == variables.before.metadata.?labels[?key]
           || (key.matches('^pod-security[.]kubernetes[.]io/(enforce|audit|warn)$') && variables.after.metadata.labels[key] == 'restricted'))
-    - message: the provisioner changes no spec, annotation or owner, and no finalizer but its own
+    - message: the provisioner may not change the spec, annotations, owner references or other controllers' finalizers
       reason: Forbidden
       expression: |-
         variables.after.?spec == variables.before.?spec
@@ -244,7 +244,7 @@ spec:
         && variables.after.metadata.?ownerReferences == variables.before.metadata.?ownerReferences
         && variables.after.metadata.?finalizers.orValue([]).filter(name, name != variables.finalizer)
           == variables.before.metadata.?finalizers.orValue([]).filter(name, name != variables.finalizer)
-    - message: the provisioner records no other namespace for a tenant than its target
+    - message: the provisioner may set status.provisionedNamespace only to the tenant's target namespace
       reason: Forbidden
       expression: |-
         variables.after.?status.provisionedNamespace in [
@@ -337,7 +337,7 @@ spec:
     - name: others
       expression: request.userInfo.username != 'system:serviceaccount:{{ .Release.Namespace }}:fleetgate-tenant-delegate'
   validations:
-    - message: only the provisioner hands a namespace over; create an OpenBaoTenant for it
+    - message: only the provisioner may create the handoff marker; create an OpenBaoTenant for the namespace
       reason: Forbidden
       expression: |-
         object.metadata.?labels[?'app.kubernetes.io/managed-by'].orValue('') != 'openbao-operator'

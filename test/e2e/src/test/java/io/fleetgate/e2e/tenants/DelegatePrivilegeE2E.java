@@ -59,7 +59,7 @@ class DelegatePrivilegeE2E {
     void theCoreBindingsSubjectCannotBeMovedToAnotherNamespace() throws IOException, InterruptedException {
         write(MARKER, CORE).output();
 
-        assertDenied(write(MARKER, CORE.replace(Site.TRUSTED, "kube-system")), "its one subject");
+        assertDenied(write(MARKER, CORE.replace(Site.TRUSTED, "kube-system")), "its only subject");
     }
 
     @ParameterizedTest
@@ -71,11 +71,11 @@ class DelegatePrivilegeE2E {
                 "{kind: Group, name: 'system:authenticated'}"
             })
     void noOtherSubjectIsBound(String subjects) throws IOException, InterruptedException {
-        assertDenied(write(MARKER, CORE.replace(Site.CONTROLLER, subjects)), "its one subject");
+        assertDenied(write(MARKER, CORE.replace(Site.CONTROLLER, subjects)), "its only subject");
     }
 
     @ParameterizedTest
-    @CsvSource({"cluster-admin, not currently held", "system:basic-user, the Role that goes with its name"})
+    @CsvSource({"cluster-admin, not currently held", "system:basic-user, the Role that matches its name"})
     void noClusterRoleIsBound(String role, String message) throws IOException, InterruptedException {
         assertDenied(write(MARKER, Site.binding("ClusterRole", "'" + role + "'", Site.CONTROLLER)), message);
     }
@@ -133,7 +133,7 @@ class DelegatePrivilegeE2E {
     void theReadersBindingDoesNotBindTheWriter() throws IOException, InterruptedException {
         assertDenied(
                 write(READER_BINDING, Site.binding("Role", WRITER_ROLE.objectName(), Site.CONTROLLER)),
-                "the Role that goes with its name");
+                "the Role that matches its name");
     }
 
     @Test
@@ -141,8 +141,8 @@ class DelegatePrivilegeE2E {
             throws IOException, InterruptedException {
         site.create(CORE_ROLE, "", "rules: [" + SECRETS + "verbs: [list]}]");
 
-        assertDenied(write(CORE_ROLE, "rules: " + RoleRules.CORE), "no object of somebody else");
-        assertDenied(delete(CORE_ROLE), "no object of somebody else");
+        assertDenied(write(CORE_ROLE, "rules: " + RoleRules.CORE), "that it does not manage");
+        assertDenied(delete(CORE_ROLE), "that it does not manage");
     }
 
     @Test
@@ -161,8 +161,8 @@ class DelegatePrivilegeE2E {
     void theMarkerOfAnActiveTenantIsNotDeleted(boolean isTrusted) throws IOException, InterruptedException {
         (isTrusted ? site.trusted() : site.own()).provision("");
 
-        assertDenied(delete(MARKER), "only once every tenant of the namespace is");
-        assertDenied(delete(CORE_ROLE), "only once every tenant of the namespace is");
+        assertDenied(delete(MARKER), "every tenant of the namespace is being deleted");
+        assertDenied(delete(CORE_ROLE), "every tenant of the namespace is being deleted");
     }
 
     @ParameterizedTest
@@ -182,7 +182,7 @@ class DelegatePrivilegeE2E {
                         "patch rolebinding " + MARKER.objectName() + " --type=merge -p {\"metadata\":{" + metadata
                                 + "}}",
                         ""),
-                "gains neither owners nor finalizers");
+                "may not change owner references or finalizers");
     }
 
     @ParameterizedTest
@@ -203,11 +203,11 @@ class DelegatePrivilegeE2E {
 
         assertDenied(
                 plane.as("dana", site, APPLY, Site.document(MARKER, Site.OURS, CORE)),
-                "only the provisioner hands a namespace over");
+                "only the provisioner may create the handoff marker");
         plane.as("dana", site, APPLY, Site.document(MARKER, "", CORE)).output();
         assertDenied(
                 plane.as("dana", site, APPLY, Site.document(MARKER, Site.OURS, CORE)),
-                "only the provisioner hands a namespace over");
+                "only the provisioner may create the handoff marker");
     }
 
     private Completed write(BoundaryObject object, String fields) throws IOException, InterruptedException {

@@ -53,15 +53,15 @@ class ProvisionerPrivilegeE2E {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}} | changes no label
-            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: null}}}       | changes no label
-            $NS         | {metadata: {labels: {other: restricted}}}                              | changes no label
-            $NS         | {metadata: {annotations: {a: b}}}                                      | changes no spec
-            $NS         | {metadata: {finalizers: [a.test/b]}}                                   | changes no spec
+            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: privileged}}} | may not change labels
+            $NS         | {metadata: {labels: {pod-security.kubernetes.io/enforce: null}}}       | may not change labels
+            $NS         | {metadata: {labels: {other: restricted}}}                              | may not change labels
+            $NS         | {metadata: {annotations: {a: b}}}                                      | may not change the spec
+            $NS         | {metadata: {finalizers: [a.test/b]}}                                   | may not change the spec
             $NS         | {metadata: {ownerReferences: [{apiVersion: v1, kind: Node, name: gone, uid: u}]}} | cannot set an ownerRef
-            kube-system | {metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}} | no protected namespace
-            own         | {spec: {quota: {}}}                                                    | changes no spec
-            own/status  | {status: {provisionedNamespace: bank}}                                 | records no other namespace
+            kube-system | {metadata: {labels: {pod-security.kubernetes.io/enforce: restricted}}} | may not change a protected namespace
+            own         | {spec: {quota: {}}}                                                    | may not change the spec
+            own/status  | {status: {provisionedNamespace: bank}}                                 | only to the tenant's target namespace
             """)
     void theProvisionerPatchesNothingButItsLabelsAndItsFinalizer(String object, String patch, String message)
             throws IOException, InterruptedException {
@@ -87,7 +87,7 @@ class ProvisionerPrivilegeE2E {
                         site,
                         "patch namespace $NS --as-group=system:masters --type=merge -p " + patch,
                         ""),
-                "changes no spec, annotation or owner");
+                "may not change the spec, annotations, owner references");
     }
 
     @ParameterizedTest
@@ -100,7 +100,7 @@ class ProvisionerPrivilegeE2E {
         try (Person provisioner = provisioner()) {
             assertThatThrownBy(() -> provisioner.patch(
                             tenant + "/status", "{status: {provisionedNamespace: '" + recorded + "'}}"))
-                    .hasMessageContaining("records no other namespace");
+                    .hasMessageContaining("only to the tenant's target namespace");
         }
     }
 
