@@ -84,8 +84,8 @@ bench-plan: dist ## Only the text plan of an upgrade, as with NAME=plan
 crds: jdk ## Generate deploy/crds and the CRD reference from the Java types
 	$(MVN) -q -pl shared/domain test-compile exec:java@crds exec:java@crd-reference
 
-manifests: crds ## Generate the chart's roles and rules from the code, and deploy/kubernetes from the chart
-	$(MVN) -q -pl shared/domain test-compile exec:java@rules
+manifests: crds ## Generate the chart's roles and rules from the code, and deploy/kubernetes and the values reference from the chart
+	$(MVN) -q -pl shared/domain test-compile exec:java@rules exec:java@values-reference
 	$(MVN) -q process-test-classes -Paccess -pl operator -am
 	HELM=$$(test/e2e/helm/build)/4/helm deploy/render
 

@@ -1,194 +1,265 @@
-# See docs/start/install.md. Objects have fixed names, so a cluster has one Fleetgate, in any namespace.
+# The comment directly above a value is its description. `make manifests` copies it to docs/reference/helm-values.md.
 
 image:
-  # The repository to which you pushed the image from `make image`.
+  # The repository to which you pushed the image.
   repository: fleetgate
-  # Defaults to the chart's appVersion. May end in @sha256:DIGEST.
+  # Defaults to the chart's `appVersion`. May end in `@sha256:DIGEST`.
   tag: ""
+  # `Always`, `IfNotPresent` or `Never`.
   pullPolicy: IfNotPresent
+  # Image pull Secrets, as `{name: NAME}`.
   pullSecrets: []
 
 crds:
   # Install the CRDs. They are upgraded with the chart and kept on uninstall.
   install: true
-  # CRDs to skip. Only openbaoclusters.openbao.org and openbaorestores.openbao.org may be another project's; see docs/guides/migrate.md.
+  # CRDs to skip. Only those of OpenBaoCluster and OpenBaoRestore may be another project's. See docs/guides/migrate.md.
   except: []
 
 certificates:
-  # Who issues and rotates certificates: self (the operator), cert-manager, or files (you; also set webhook.caBundle).
+  # Who issues the webhook's certificate: `self` (the operator), `cert-manager` or `files` (you). See docs/guides/certificates.md.
   mode: self
-  # Key type: ec or rsa.
+  # The key type: `ec` or `rsa`.
   key: ec
-  # With files: your Secret with tls.crt and tls.key.
+  # Required with `files`: your Secret with `tls.crt` and `tls.key`.
   secretName: ""
-  # With cert-manager: your issuer, as {kind, name}. If empty, the chart creates a CA.
-  # A SelfSigned issuer does not work: its certificate has no issuer name, and its ca.crt changes with each renewal.
+  # With `cert-manager`: your issuer, as `{kind, name}`. It must not be SelfSigned. If empty, the chart creates a CA.
   issuerRef: {}
 
 webhook:
+  # Number of Pods, at least 2.
   replicas: 2
-  # https://HOST[:PORT]/validate, if the API server must not call the webhook through its Service.
+  # `https://HOST[:PORT]/validate`, if the API server must not call the webhook through its Service.
   url: ""
-  # With url: 32 to 63 lower-case hex digits, by which the webhook recognizes the API server. See docs/operations/security.md.
+  # With `url`: 32 to 63 lower-case hex digits that authenticate the API server. See docs/operations/security.md.
   pathSecret: ""
-  # A ConfigMap with the CA of the API server's client certificate, if it has one. It then replaces the secret path.
-  clientCA: {configMap: "", key: ca.crt}
-  # With certificates.mode=files: your CA certificate as base64-encoded PEM.
+  clientCA:
+    # A ConfigMap with the CA of the API server's client certificate. It replaces the secret path.
+    configMap: ""
+    # The key in that ConfigMap.
+    key: ca.crt
+  # Required with `certificates.mode=files`: your CA certificate as base64-encoded PEM.
   caBundle: ""
-  # The heap is 60% of the memory limit, unless -Xmx is given here. docs/start/install.md has a sizing table.
+  # JVM options. Without `-Xmx`, the heap is 60% of the memory limit.
   javaOptions: []
+  # Container resources. See docs/start/install.md#sizing.
   resources:
     requests: {cpu: 100m, memory: 320Mi}
     limits: {memory: 512Mi}
-  # Flags from docs/reference/flags.md, without the leading dashes.
+  # Flags without the leading dashes. See docs/reference/flags.md.
   settings: {}
-  # Added to the container's env, the Pod's volumes and the container's volumeMounts.
+  # Additional environment variables.
   extraEnv: []
+  # Additional volumes.
   extraVolumes: []
+  # Additional volume mounts.
   extraVolumeMounts: []
-  # Merged over pods.labels and pods.annotations.
+  # Merged over `pods.labels`.
   podLabels: {}
+  # Merged over `pods.annotations`.
   podAnnotations: {}
-  # The Pod's affinity. Replicas prefer different nodes unless you set podAntiAffinity.
+  # Pod affinity. Replicas prefer different nodes unless you set `podAntiAffinity`.
   affinity: {}
-  # Use the node's network, with the DNS policy ClusterFirstWithHostNet. Read docs/start/platforms.md first.
+  # Use the node's network. See docs/start/platforms.md#host-network.
   hostNetwork: false
-  # Container ports, from 1024 up. The API server must reach both. The ports of the Services do not change.
-  ports: {https: 8443, management: 9443}
+  # Container ports start at 1024. The ports of the Services do not change.
+  ports:
+    # The container port for admission. See docs/start/platforms.md#ports.
+    https: 8443
+    # The container port for health and metrics.
+    management: 9443
 
-# The keys of operator, provisioner and dryRun mean the same as those of webhook.
 operator:
+  # Number of Pods.
   replicas: 2
+  # JVM options.
   javaOptions: []
+  # Container resources.
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 512Mi}
+  # Flags without the leading dashes.
   settings: {}
+  # Additional environment variables.
   extraEnv: []
+  # Additional volumes.
   extraVolumes: []
+  # Additional volume mounts.
   extraVolumeMounts: []
+  # Merged over `pods.labels`.
   podLabels: {}
+  # Merged over `pods.annotations`.
   podAnnotations: {}
+  # Pod affinity.
   affinity: {}
+  # Use the node's network.
   hostNetwork: false
-  ports: {management: 9443}
+  ports:
+    # The container port for health and metrics.
+    management: 9443
 
 renderer:
-  # The operator builds and pushes the charts of RenderTasks. Set this to false if you run your own renderer.
+  # Let the operator build and push charts. Set it to `false` if you run your own renderer.
   enabled: true
 
-# How the operator reaches OCI registries. See docs/guides/registries.md.
 registries:
-  # A ConfigMap in the release's namespace with PEM certificates. They are trusted in addition to the public CAs.
-  caBundle: {configMap: "", key: ca.crt}
-  # An HTTP proxy, such as http://proxy.example.com:3128.
+  caBundle:
+    # A ConfigMap with PEM certificates of registry CAs. See docs/guides/registries.md#private-ca-and-proxy.
+    configMap: ""
+    # The key in that ConfigMap.
+    key: ca.crt
+  # An HTTP proxy for registries, such as `http://proxy.example.com:3128`.
   proxy: ""
   # Hosts that are reached without the proxy, including their subdomains.
   noProxy: []
 
-# Runs with tenants.enabled.
 provisioner:
+  # Number of Pods. The provisioner runs only with `tenants.enabled`.
   replicas: 1
+  # JVM options.
   javaOptions: [-Xmn24m]
+  # Container resources.
   resources:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 512Mi}
+  # Flags without the leading dashes.
   settings: {}
+  # Additional environment variables.
   extraEnv: []
+  # Additional volumes.
   extraVolumes: []
+  # Additional volume mounts.
   extraVolumeMounts: []
+  # Merged over `pods.labels`.
   podLabels: {}
+  # Merged over `pods.annotations`.
   podAnnotations: {}
+  # Pod affinity.
   affinity: {}
+  # Use the node's network.
   hostNetwork: false
-  ports: {management: 9443}
+  ports:
+    # The container port for health and metrics.
+    management: 9443
 
-# Flags for all processes. A preview is correct only if they agree on settings such as resolver-fallback and config-grants.
+# Flags for all processes. A plan is correct only if they agree on flags such as `resolver-fallback` and `config-grants`.
 settings: {}
 
-# For all Pods.
 pods:
+  # Labels of all Pods.
   labels: {}
+  # Annotations of all Pods.
   annotations: {}
+  # Node selector of all Pods.
   nodeSelector: {}
+  # Tolerations of all Pods.
   tolerations: []
+  # Priority class of all Pods.
   priorityClassName: ""
 
 admission:
-  # A failurePolicy of Fail starts as Ignore until the API server reaches the webhook.
-  fleet: {failurePolicy: Fail, timeoutSeconds: 5}
-  tenants: {failurePolicy: Fail, timeoutSeconds: 5}
-  # Always fails open, because the operator validates a config again before applying it.
-  configs: {timeoutSeconds: 10}
-  # Namespaces in which fleet objects and configs are not validated. The namespace label fleetgate.io/admission=disabled does the same.
+  fleet:
+    # `Fail` or `Ignore`, for rollout objects. `Fail` starts as `Ignore` until the API server reaches the webhook.
+    failurePolicy: Fail
+    # Webhook timeout for rollout objects, from 1 to 10.
+    timeoutSeconds: 5
+  tenants:
+    # `Fail` or `Ignore`, for tenants.
+    failurePolicy: Fail
+    # Webhook timeout for tenants.
+    timeoutSeconds: 5
+  configs:
+    # Webhook timeout for configs. This webhook always fails open, because the operator validates a config again.
+    timeoutSeconds: 10
+  # Namespaces in which rollout objects and configs are not validated.
   excludedNamespaces: []
-  # Install ValidatingAdmissionPolicies for the rules that CEL can express. They apply even while the webhook is unavailable.
+  # Install ValidatingAdmissionPolicies for the rules that CEL can express.
   twins: true
 
-# Rule modes; see docs/reference/rules.md. Example: {first-unique-name: enforce, no-effect: {mode: warn, namespaces: {prod: enforce}}}.
+# Rule modes, such as `{first-unique-name: enforce}`. See docs/reference/rules.md.
 rules: {}
 
 # Namespaces whose configs may watch everything and whose tenants may target other namespaces. Defaults to the release's namespace.
 trustedNamespaces: []
 
-# The three features. Each works without the others; see docs/start/install.md.
 rollouts:
+  # Enable fleet rollouts. See docs/reference/installation.md#disabled-features.
   enabled: true
 
 templates:
+  # Enable template-declared resources.
   enabled: true
-  # Resources that HAProxyTemplateConfigs may watch and apply: {group, resource, namespaces: [NAME]} or {group, resource, clusterWide: true}.
-  # A config that applies anything needs configmaps in its own namespace, for its inventory.
+  # Resources that configs may watch: `{group, resource, namespaces: [NAME]}` or `{group, resource, clusterWide: true}`.
   watch: []
+  # Resources that configs may apply, in the same format. See docs/guides/templates.md#grant-access.
   apply: []
 
 tenants:
+  # Enable tenant boundaries. See docs/concepts/tenancy.md#enable-tenancy.
   enabled: false
-  # NAMESPACE/NAME of the ServiceAccount that gets access to tenant namespaces.
-  # Defaults to openbao-operator-controller in the release's namespace.
+  # `NAMESPACE/NAME` of the ServiceAccount that gets access to tenant namespaces.
+  # Defaults to `openbao-operator-controller` in the release's namespace.
   subject: ""
+  # Namespaces that no tenant may target.
   protectedNamespaces: ["kube-*", default, "openshift*", "gke-*"]
+  # The default for tenants: `enforce` sets the Pod Security labels, and `external` does not.
   podSecurityMode: enforce
 
 dryRun:
-  # Serve /v1/ and its page as the Deployment and Service fleetgate-dry-run. Callers send a token and see only what they may list.
+  # Run the dry-run service and its web UI. See docs/guides/dry-run-service.md.
   enabled: false
+  # Number of Pods.
   replicas: 2
-  # These six default to the values of the webhook.
+  # Defaults to `webhook.javaOptions`.
   javaOptions: []
+  # Merged over `webhook.resources`.
   resources: {}
+  # Merged over `webhook.settings`.
   settings: {}
+  # Defaults to `webhook.extraEnv`.
   extraEnv: []
+  # Defaults to `webhook.extraVolumes`.
   extraVolumes: []
+  # Defaults to `webhook.extraVolumeMounts`.
   extraVolumeMounts: []
-  # These five do not.
+  # Merged over `pods.labels`.
   podLabels: {}
+  # Merged over `pods.annotations`.
   podAnnotations: {}
+  # Pod affinity.
   affinity: {}
+  # Use the node's network.
   hostNetwork: false
-  ports: {https: 8444, management: 9443}
+  ports:
+    # The container port for the API and the web UI.
+    https: 8444
+    # The container port for health and metrics.
+    management: 9443
   # Additional DNS names for the certificate.
   names: []
 
-# The ClusterRoles for users; see docs/operations/security.md.
 userRoles:
-  # Add fleetgate-viewer, fleetgate-editor and fleetgate-grant-editor to the built-in roles view, edit and admin, respectively.
+  # Add Fleetgate's roles to the built-in roles `view`, `edit` and `admin`. See docs/operations/security.md#roles-for-users.
   aggregate: true
 
-# Allowed clients, in the format of `from` in a NetworkPolicy. An empty list allows all.
 networkPolicy:
+  # Install NetworkPolicies. The lists of peers have the format of a policy's `from`, and an empty list allows all.
   enabled: true
-  # Who may call /validate. docs/operations/security.md lists the right peers for each platform.
+  # Peers that may call `/validate`. See docs/operations/security.md#restrict-the-network.
   apiServers: []
+  # Peers that may reach the management ports. Requires `networkPolicy.apiServers`.
   monitoring: []
+  # Peers that may reach the dry-run service.
   dryRun: []
 
 monitoring:
+  # Install a ServiceMonitor.
   serviceMonitor: false
+  # Install the alerts as a PrometheusRule.
   prometheusRule: false
   # Install the dashboard as a ConfigMap for the Grafana sidecar.
   dashboard: false
-  # Labels for the ServiceMonitor and the PrometheusRule.
+  # Labels of the ServiceMonitor and the PrometheusRule.
   labels: {}
-  # The URL of docs/operations/runbooks.md. Alerts link to its sections.
+  # The URL of the runbooks page. Alerts link to its sections.
   runbooks: docs/operations/runbooks.md

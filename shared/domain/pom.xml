@@ -133,6 +133,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>values-reference</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.fleetgate.chart.ValuesReference</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${project.basedir}/../../deploy/chart</argument>
+                <argument>${project.basedir}/../../docs/reference/helm-values.md</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>rules</id>
             <goals>
               <goal>java</goal>
