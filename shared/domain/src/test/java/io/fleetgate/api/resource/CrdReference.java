@@ -5,8 +5,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 
 /** Generates the CRD reference of the manual from the CRDs. */
 final class CrdReference {
@@ -19,6 +20,14 @@ final class CrdReference {
             `kubectl explain KIND.spec --recursive` shows the same fields. `[]` stands for a list item and `*` for a map key.
             """;
 
+    /** Fewer nested rows are repeated, because a pointer would be no shorter. */
+    private static final int MIN_SHARED_ROWS = 3;
+
+    /** Where the page first lists a set of nested fields, by their schema. */
+    private final Map<JsonNode, String> firstListed = new HashMap<>();
+
+    private final StringBuilder page = new StringBuilder(INTRODUCTION);
+
     private CrdReference() {}
 
     /** The arguments are the folder of the CRDs and the page to write. */
@@ -27,43 +36,77 @@ final class CrdReference {
     }
 
     static String of(Path crds) throws IOException {
-        StringBuilder page = new StringBuilder(INTRODUCTION);
+        CrdReference reference = new CrdReference();
         for (String yaml : CrdFiles.read(crds).values()) {
-            JsonNode crd = new YAMLMapper().readTree(yaml).path("spec");
-            JsonNode schema = crd.at("/versions/0/schema/openAPIV3Schema");
-            page.append("\n## %s\n\n`%s/%s`. %s\n"
-                    .formatted(
-                            crd.at("/names/kind").asText(),
-                            crd.path("group").asText(),
-                            crd.at("/versions/0/name").asText(),
-                            description(schema)));
-            String rows = rowsBelow("", schema).collect(Collectors.joining());
-            if (!rows.isEmpty()) {
-                page.append("\n| Field | Type | Description |\n|---|---|---|\n").append(rows);
-            }
+            reference.addKind(new YAMLMapper().readTree(yaml).path("spec"));
         }
-        return page.toString();
+        return reference.page.toString();
     }
 
-    private static Stream<String> rowsBelow(String path, JsonNode schema) {
+    private void addKind(JsonNode crd) {
+        String kind = crd.at("/names/kind").asText();
+        JsonNode schema = crd.at("/versions/0/schema/openAPIV3Schema");
+        page.append("\n## %s\n\n`%s/%s`. %s\n"
+                .formatted(
+                        kind,
+                        crd.path("group").asText(),
+                        crd.at("/versions/0/name").asText(),
+                        description(schema)));
+        if (schema.path("properties").valueStream().anyMatch(part -> part.has("properties"))) {
+            page.append("\n| Field | Type | Description |\n|---|---|---|\n");
+        }
+        schema.path("properties").properties().forEach(part -> addFields(kind, part.getKey(), part.getValue()));
+    }
+
+    private void addFields(String kind, String path, JsonNode schema) {
         if (schema.has("items")) {
-            // Conditions have the standard fields of Kubernetes in every kind.
-            return path.equals(".status.conditions") ? Stream.empty() : rowsBelow(path + "[]", schema.path("items"));
+            addFields(kind, path + "[]", schema.path("items"));
+        } else if (schema.has("additionalProperties")) {
+            addFields(kind, path + ".*", schema.path("additionalProperties"));
+        } else {
+            schema.path("properties")
+                    .properties()
+                    .forEach(field -> addField(kind, path + "." + field.getKey(), field.getValue()));
         }
-        if (schema.has("additionalProperties")) {
-            return rowsBelow(path + ".*", schema.path("additionalProperties"));
-        }
-        return schema.path("properties").propertyStream().flatMap(field -> {
-            String below = path + "." + field.getKey();
-            Stream<String> children = rowsBelow(below, field.getValue());
-            return path.isEmpty() ? children : Stream.concat(Stream.of(row(below, field.getValue())), children);
-        });
     }
 
-    private static String row(String path, JsonNode schema) {
+    private void addField(String kind, String path, JsonNode schema) {
+        // Conditions have the standard fields of Kubernetes in every kind.
+        if (path.equals("status.conditions")) {
+            addRow(path, schema, "");
+            return;
+        }
+        JsonNode nested = nestedFields(schema);
+        if (firstListed.containsKey(nested)) {
+            addRow(path, schema, " It has the same fields as " + firstListed.get(nested) + ".");
+            return;
+        }
+        if (count(nested) >= MIN_SHARED_ROWS) {
+            firstListed.put(nested, "`%s` of [%s](#%s)".formatted(path, kind, kind.toLowerCase(Locale.ROOT)));
+        }
+        addRow(path, schema, "");
+        addFields(kind, path, schema);
+    }
+
+    private void addRow(String path, JsonNode schema, String pointer) {
         String byDefault = schema.has("default") ? " Default: `" + schema.path("default") + "`." : "";
-        return "| `%s` | %s | %s |\n"
-                .formatted(path.substring(1), type(schema), (description(schema) + byDefault).replace("|", "\\|"));
+        page.append("| `%s` | %s | %s |\n"
+                .formatted(path, type(schema), (description(schema) + byDefault + pointer).replace("|", "\\|")));
+    }
+
+    private static JsonNode nestedFields(JsonNode schema) {
+        if (schema.has("items")) {
+            return nestedFields(schema.path("items"));
+        }
+        return schema.has("additionalProperties")
+                ? nestedFields(schema.path("additionalProperties"))
+                : schema.path("properties");
+    }
+
+    private static int count(JsonNode fields) {
+        return fields.valueStream()
+                .mapToInt(field -> 1 + count(nestedFields(field)))
+                .sum();
     }
 
     private static String type(JsonNode schema) {
