@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /** Generates the CRD reference of the manual from the CRDs. */
 final class CrdReference {
@@ -18,7 +19,10 @@ final class CrdReference {
             # Custom resources
 
             `kubectl explain KIND.spec --recursive` shows the same fields. `[]` stands for a list item and `*` for a map key.
+            The tables omit `status.conditions` and `status.observedGeneration`, which [Status](status.md) describes.
             """;
+
+    private static final Set<String> COMMON_FIELDS = Set.of("status.conditions", "status.observedGeneration");
 
     /** Fewer nested rows are repeated, because a pointer would be no shorter. */
     private static final int MIN_SHARED_ROWS = 3;
@@ -71,14 +75,12 @@ final class CrdReference {
     }
 
     private void addField(String kind, String path, JsonNode schema) {
-        // Conditions have the standard fields of Kubernetes in every kind.
-        if (path.equals("status.conditions")) {
-            addRow(path, schema, "");
+        if (COMMON_FIELDS.contains(path)) {
             return;
         }
         JsonNode nested = nestedFields(schema);
         if (firstListed.containsKey(nested)) {
-            addRow(path, schema, " It has the same fields as " + firstListed.get(nested) + ".");
+            addRow(path, schema, " Same fields as " + firstListed.get(nested) + ".");
             return;
         }
         if (count(nested) >= MIN_SHARED_ROWS) {
