@@ -118,6 +118,19 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                     type: object
                 type: object
+              componentVersionRef:
+                description: ComponentVersion that a release chart was made from.
+                  It is informational, and renderers can ignore it.
+                properties:
+                  name:
+                    description: Name of the referenced object.
+                    type: string
+                  namespace:
+                    description: Namespace of the referenced object. Defaults to the
+                      namespace of the referring object. A reference to another namespace
+                      requires a ReferenceGrant in that namespace.
+                    type: string
+                type: object
               failedJobTTL:
                 description: Seconds to keep a failed render Job, for renderers that
                   run Jobs. Defaults to one hour.

@@ -25,6 +25,9 @@ final class Canonical {
             TreeMap<String, JsonNode> fields = new TreeMap<>();
             json.properties().forEach(field -> fields.put(field.getKey(), of(field.getValue())));
             fields.keySet().removeAll(DESCRIBING);
+            if (json.has("ownerKind")) {
+                fields.remove("componentVersionRef"); // In a RenderTask, it only describes the chart.
+            }
             fields.values().removeIf(Canonical::isEmpty);
             return reduced.setAll(fields);
         }

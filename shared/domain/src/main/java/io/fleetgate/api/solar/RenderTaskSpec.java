@@ -54,7 +54,41 @@ public record RenderTaskSpec(
         String ownerNamespace,
 
         @JsonPropertyDescription("Kind of the object that requested the chart.")
-        String ownerKind) {
+        String ownerKind,
+
+        @JsonPropertyDescription(
+                "ComponentVersion that a release chart was made from. It is informational, and renderers can ignore it.")
+        ObjectReference componentVersionRef) {
+
+    /** A task that names no ComponentVersion. */
+    public RenderTaskSpec(
+            String type,
+            ReleaseRendering release,
+            BootstrapRendering bootstrap,
+            String repository,
+            String tag,
+            String baseURL,
+            LocalReference pushSecretRef,
+            boolean plainHTTP,
+            @Nullable Integer failedJobTTL,
+            String ownerName,
+            String ownerNamespace,
+            String ownerKind) {
+        this(
+                type,
+                release,
+                bootstrap,
+                repository,
+                tag,
+                baseURL,
+                pushSecretRef,
+                plainHTTP,
+                failedJobTTL,
+                ownerName,
+                ownerNamespace,
+                ownerKind,
+                new ObjectReference("", ""));
+    }
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static RenderTaskSpec of(JsonNode json) {
@@ -74,6 +108,7 @@ public record RenderTaskSpec(
                 fields.has("failedJobTTL") ? Integer.valueOf(fields.int32("failedJobTTL", 0)) : null,
                 fields.string("ownerName"),
                 fields.string("ownerNamespace"),
-                fields.string("ownerKind"));
+                fields.string("ownerKind"),
+                ObjectReference.read(fields.object("componentVersionRef")));
     }
 }

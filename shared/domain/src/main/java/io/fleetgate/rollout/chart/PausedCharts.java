@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.chart;
 
+import io.fleetgate.api.solar.ObjectReference;
 import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.ResolvedResourceAccess;
@@ -37,7 +38,7 @@ import java.util.regex.Pattern;
 public record PausedCharts(
         TargetResolution running, Optional<RenderTaskSpec> bootstrap, Map<ObjectKey, ReleaseRendering> charts) {
     private static final String UNKNOWN = "unknown";
-    private static final Pattern COMPONENT_VERSION = Pattern.compile(".* of ComponentVersion ([^/]+)/(.+)");
+    private static final Pattern OLD_DESCRIPTION = Pattern.compile(".* of ComponentVersion ([^/]+)/(.+)");
 
     /** Empty if the target is not paused, or if its tasks are not known, as in files. */
     public static Optional<PausedCharts> of(ResolvedFleet fleet, ObjectKey target) {
@@ -67,30 +68,27 @@ public record PausedCharts(
     }
 
     private static PausedCharts read(Snapshot snapshot, TargetResolution desired, RenderTaskSpec bootstrap) {
-        Map<String, ReleaseRendering> pushed = new HashMap<>();
+        Map<String, RenderTaskSpec> pushed = new HashMap<>();
         snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, desired.target()).stream()
                 .filter(PausedCharts::isPushed)
                 .map(FleetObject::spec)
                 .forEach(task -> pushed.put(
-                        RenderNames.releaseOf(task.baseURL() + "/" + task.repository()) + ":" + task.tag(),
-                        task.release()));
+                        RenderNames.releaseOf(task.baseURL() + "/" + task.repository()) + ":" + task.tag(), task));
         Map<ObjectKey, ReleaseRendering> charts = new HashMap<>();
         List<Candidate> running = new ArrayList<>();
         bootstrap.bootstrap().input().releases().forEach((uniqueName, address) -> {
             String name = RenderNames.releaseOf(address.repository());
             int slash = name.indexOf('/');
             ObjectKey release = new ObjectKey(name.substring(0, Math.max(slash, 0)), name.substring(slash + 1));
-            ReleaseRendering chart = pushed.get(name + ":" + address.tag());
-            if (chart != null) {
-                charts.put(release, chart);
+            RenderTaskSpec task = pushed.get(name + ":" + address.tag());
+            if (task != null) {
+                charts.put(release, task.release());
             }
             running.add(candidate(
                     desired,
                     release,
                     uniqueName,
-                    chart == null
-                            ? unknown(release)
-                            : content(snapshot, release, chart, desired.accepted(uniqueName))));
+                    task == null ? unknown(release) : content(snapshot, release, task, desired.accepted(uniqueName))));
         });
         running.sort(Candidate.WINNER_FIRST.thenComparing(Candidate::uniqueName));
         return new PausedCharts(
@@ -113,12 +111,12 @@ public record PausedCharts(
 
     /** A task lacks the tag of the ComponentVersion, so it is read from that object while it has the same chart. */
     private static ReleaseContent content(
-            Snapshot snapshot, ObjectKey release, ReleaseRendering rendering, Optional<Candidate> next) {
+            Snapshot snapshot, ObjectKey release, RenderTaskSpec task, Optional<Candidate> next) {
+        ReleaseRendering rendering = task.release();
         ReleaseContent.Chart chart = entrypoint(rendering)
                 .map(each -> ReleaseContent.Chart.of(each.repository(), each.tag(), each.insecure(), each.helm()))
                 .orElse(ReleaseContent.Chart.UNKNOWN);
-        Matcher described = COMPONENT_VERSION.matcher(rendering.chart().description());
-        ObjectKey key = described.matches() ? new ObjectKey(described.group(1), described.group(2)) : release;
+        ObjectKey key = componentVersion(task).orElse(release);
         String version = snapshot.readable()
                 .find(SolarKinds.COMPONENT_VERSION, key)
                 .filter(found -> ReleaseContent.Chart.of(found.spec()).tag().equals(chart.tag()))
@@ -126,6 +124,16 @@ public record PausedCharts(
                 .orElseGet(() -> next.filter(PausedCharts::hasOwnChartVersion).isPresent() ? UNKNOWN : chart.tag());
         return new ReleaseContent(
                 key, rendering.input().component().name(), version, chart, ReleaseSettings.of(rendering));
+    }
+
+    /** A task that was stored by release 0.2.0 or earlier names its ComponentVersion only in the chart's description. */
+    private static Optional<ObjectKey> componentVersion(RenderTaskSpec task) {
+        ObjectReference reference = task.componentVersionRef();
+        if (!reference.name().isEmpty()) {
+            return Optional.of(new ObjectKey(reference.namespace(), reference.name()));
+        }
+        Matcher old = OLD_DESCRIPTION.matcher(task.release().chart().description());
+        return old.matches() ? Optional.of(new ObjectKey(old.group(1), old.group(2))) : Optional.empty();
     }
 
     /** If an add-on numbers its charts separately, a chart's tag cannot be compared with its version. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.fleetgate.api.solar.BootstrapRendering;
 import io.fleetgate.api.solar.ComponentVersionSpec;
+import io.fleetgate.api.solar.ObjectReference;
 import io.fleetgate.api.solar.RegistrySpec;
 import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.ReleaseSpec;
@@ -18,6 +19,7 @@ import io.fleetgate.rollout.chart.name.RenderNames;
 import io.fleetgate.rollout.chart.task.TaskType;
 import io.fleetgate.rollout.content.CanonicalJson;
 import io.fleetgate.rollout.content.ReleaseSettings;
+import io.fleetgate.rollout.reference.References;
 import java.util.Map;
 
 /** Builds the RenderTask specs of a target. */
@@ -47,6 +49,7 @@ record TaskSpecs(Destination destination) {
     RenderTaskSpec release(FleetObject<ReleaseSpec> release, ReleaseRendering rendering) {
         RegistrySpec registry = destination.registry().spec();
         ObjectKey target = destination.target().key();
+        ObjectKey version = References.componentVersion(release);
         return new RenderTaskSpec(
                 TaskType.RELEASE,
                 rendering,
@@ -59,7 +62,8 @@ record TaskSpecs(Destination destination) {
                 release.spec().failedJobTTL(),
                 target.name(),
                 target.namespace(),
-                SolarKinds.TARGET.name());
+                SolarKinds.TARGET.name(),
+                new ObjectReference(version.name(), version.namespace()));
     }
 
     /** The task of a version of the bootstrap. */

@@ -37,6 +37,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The target {@code prod-a} was paused while it ran version 1.0.0. */
 class PausedTargetTest {
@@ -102,6 +104,21 @@ class PausedTargetTest {
         delivered(fleet.apply(AddOns.version("v1", "1.14.0", "repository: r.example/app, tag: 3.4.0")));
 
         assertThat(plan(prodA(false)).summary()).endsWith("app unknown → 1.14.0 on 1 target (chart 3.3.0 → 3.4.0)");
+    }
+
+    /** The first patch leaves only the field. The second gives the task that release 0.2.0 stored. */
+    @ParameterizedTest
+    @ValueSource(strings = {"release: {chart: {description: other}}", "componentVersionRef: null"})
+    void theRunningVersionIsFoundByEitherFormOfTheTask(String patch) {
+        delivered(fleet.apply(prodA(false) + AddOns.version("v1", "1.13.0", "repository: r.example/app, tag: 3.3.0")))
+                .apply(prodA(true));
+        fleet.meanwhile(fleet.snapshot().list(SolarKinds.RENDER_TASK).stream()
+                .filter(task -> !TaskType.isBootstrap(task.spec()))
+                .map(task -> Yaml.object("RenderTask", task.key().toString(), "", patch))
+                .collect(Collectors.joining()));
+
+        assertThat(plan(prodA(false) + AddOns.release("one", "v2", "")).summary())
+                .contains("app 1.13.0 → 2.0.0 on 4 targets");
     }
 
     @Test

@@ -56,6 +56,7 @@ class ReleaseTasksTest {
                   ownerName: edge
                   ownerNamespace: ns
                   ownerKind: Target
+                  componentVersionRef: {name: cv, namespace: ns}
                 """.formatted(
                                         document.path("metadata").path("name").asText()))
                         .document());
@@ -107,12 +108,12 @@ class ReleaseTasksTest {
     }
 
     @Test
-    void anotherDescriptionIsNoReasonToRenderAgain() {
+    void informationalFieldsAreNoReasonToRenderAgain() {
         RenderFleet fleet = fleet("").settle();
         FleetObject<RenderTaskSpec> stored = task(fleet);
         ObjectNode document = stored.document().deepCopy();
         ((ObjectNode) document.at("/spec/release/chart")).put("description", "another");
-        ((ObjectNode) document.get("spec")).putNull("bootstrap");
+        ((ObjectNode) document.get("spec")).putNull("bootstrap").remove("componentVersionRef");
 
         fleet.with(FleetObject.read(SolarKinds.RENDER_TASK, document));
 

@@ -1,6 +1,5 @@
 package io.fleetgate.rollout.content;
 
-import io.fleetgate.rollout.change.TargetChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fleetgate.admission.AdmissionRules;
@@ -19,6 +18,7 @@ import io.fleetgate.fixture.Changed;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.SettlingFleet;
 import io.fleetgate.fixture.Yaml;
+import io.fleetgate.rollout.change.TargetChange;
 import io.fleetgate.rollout.chart.ContentTag;
 import io.fleetgate.rollout.chart.helm.ChartNaming;
 import io.fleetgate.rollout.chart.helm.HelmCharts;

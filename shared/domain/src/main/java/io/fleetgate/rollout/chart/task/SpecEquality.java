@@ -8,14 +8,14 @@ import io.fleetgate.rollout.content.CanonicalJson;
 import io.fleetgate.rollout.content.ReleaseSettings;
 
 /**
- * Decides whether two tasks render the same chart. Chart descriptions are ignored, so that rewording one does not
- * render every chart of the fleet again.
+ * Decides whether two tasks render the same chart. Chart descriptions and {@code componentVersionRef} are ignored.
+ * They reach no chart, and a task of an earlier release must not be rendered again because of them.
  */
 public final class SpecEquality {
     private SpecEquality() {}
 
     public static boolean areEqual(RenderTaskSpec a, RenderTaskSpec b) {
-        return withoutInput(a).equals(withoutInput(b))
+        return destination(a).equals(destination(b))
                 && areEqual(a.release(), b.release())
                 && areEqual(a.bootstrap(), b.bootstrap());
     }
@@ -33,7 +33,8 @@ public final class SpecEquality {
                 && CanonicalJson.areEqual(a.input().userdata(), b.input().userdata());
     }
 
-    private static RenderTaskSpec withoutInput(RenderTaskSpec spec) {
+    /** The task without its input and its ComponentVersion. */
+    private static RenderTaskSpec destination(RenderTaskSpec spec) {
         return new RenderTaskSpec(
                 spec.type(),
                 ReleaseRendering.NONE,
