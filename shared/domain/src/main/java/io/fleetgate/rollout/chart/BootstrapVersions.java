@@ -63,7 +63,7 @@ final class BootstrapVersions {
         }
         long next = next();
         return next < 0
-                ? new BootstrapDecision.Refused("no version follows " + current)
+                ? new BootstrapDecision.Refused("the bootstrap version " + current + " cannot be increased")
                 : new BootstrapDecision.Next(
                         next, new NewObject<>(SolarKinds.RENDER_TASK, key(next), specs.bootstrap(next, contents)));
     }

@@ -107,7 +107,7 @@ final class ReleaseTasks {
             return new ReleaseOutcome.Unfinished(
                     candidate,
                     Optional.empty(),
-                    "RenderTask " + wanted.key() + " is being deleted, and its name taken");
+                    "RenderTask " + wanted.key() + " is being deleted, so its name is not free yet");
         }
         return SpecEquality.areEqual(stored.get().spec(), wanted.spec())
                 ? kept(candidate, stored.get())

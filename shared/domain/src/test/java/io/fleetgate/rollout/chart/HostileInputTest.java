@@ -39,7 +39,7 @@ class HostileInputTest {
                 object("Registry", "ns/deploy", "", "hostname: 'robot:hunter2@h', solarSecretRef: {name: push}"));
 
         assertThat(fleet.message("ReleasesRendered"))
-                .contains("spec.hostname of Registry ns/deploy carries a user name or a password")
+                .contains("spec.hostname of Registry ns/deploy contains a user name or a password")
                 .doesNotContain("hunter2");
         assertThat(fleet.tasks()).isEmpty();
     }

@@ -31,7 +31,7 @@ public record Destination(FleetObject<TargetSpec> target, FleetObject<RegistrySp
         return RegistryAddress.holdsLogin(hostname)
                 ? Optional.of(
                         "spec.hostname of Registry " + registry.key()
-                                + " carries a user name or a password, which belongs in the Secret named by spec.solarSecretRef")
+                                + " contains a user name or a password; move them to the Secret in spec.solarSecretRef")
                 : Optional.empty();
     }
 }

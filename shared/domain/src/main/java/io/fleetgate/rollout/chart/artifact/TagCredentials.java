@@ -80,7 +80,7 @@ public sealed interface TagCredentials {
                 .<TagCredentials>map(Anonymous::new)
                 .orElseGet(() -> new Refused(
                         Reason.HOST_UNKNOWN,
-                        "the chart names no Registry, and none of namespace " + artifact.namespace() + " is at "
+                        "the chart names no Registry, and no Registry in namespace " + artifact.namespace() + " has the hostname "
                                 + RegistryAddress.shown(artifact.spec().baseURL())));
     }
 

@@ -29,7 +29,7 @@ class TagCredentialsTest {
                         assertThat(refused.reason()).isEqualTo(TagCredentials.Reason.HOST_UNKNOWN);
                         assertThat(refused.message())
                                 .isEqualTo(
-                                        "the chart names no Registry, and none of namespace ns is at deploy.example.com");
+                                        "the chart names no Registry, and no Registry in namespace ns has the hostname deploy.example.com");
                     });
         }
         assertThat(credentials(LOCAL, "{}", "other.example.com")).isInstanceOf(TagCredentials.Refused.class);
