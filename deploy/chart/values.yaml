@@ -64,9 +64,9 @@ webhook:
   hostNetwork: false
   # Container ports start at 1024. The ports of the Services do not change.
   ports:
-    # The container port for admission. See docs/start/platforms.md#ports.
+    # Port for admission. See docs/start/platforms.md#ports.
     https: 8443
-    # The container port for health and metrics.
+    # Port for health and metrics.
     management: 9443
 
 operator:
@@ -78,7 +78,7 @@ operator:
   resources:
     requests: {cpu: 100m, memory: 384Mi}
     limits: {memory: 512Mi}
-  # Flags without the leading dashes.
+  # Flags, without dashes.
   settings: {}
   # Additional environment variables.
   extraEnv: []
@@ -95,7 +95,7 @@ operator:
   # Use the node's network.
   hostNetwork: false
   ports:
-    # The container port for health and metrics.
+    # Port for health and metrics.
     management: 9443
 
 renderer:
@@ -122,7 +122,7 @@ provisioner:
   resources:
     requests: {cpu: 50m, memory: 192Mi}
     limits: {memory: 512Mi}
-  # Flags without the leading dashes.
+  # Flags, without dashes.
   settings: {}
   # Additional environment variables.
   extraEnv: []
@@ -139,7 +139,7 @@ provisioner:
   # Use the node's network.
   hostNetwork: false
   ports:
-    # The container port for health and metrics.
+    # Port for health and metrics.
     management: 9443
 
 # Flags for all processes. A plan is correct only if they agree on flags such as `resolver-fallback` and `config-grants`.
@@ -231,9 +231,9 @@ dryRun:
   # Use the node's network.
   hostNetwork: false
   ports:
-    # The container port for the API and the web UI.
+    # Port for the API and the web UI.
     https: 8444
-    # The container port for health and metrics.
+    # Port for health and metrics.
     management: 9443
   # Additional DNS names for the certificate.
   names: []
