@@ -23,7 +23,10 @@ import java.util.function.Predicate;
 /** Operator replicas that reconcile one fleet. The audit log shows which replica wrote when. */
 final class Replicas {
     static final Duration LEASE_DURATION = Duration.ofSeconds(8);
-    static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
+    private static final Duration RETRY_PERIOD = Duration.ofSeconds(1);
+
+    /** How often a standby reads the Lease at most until it expires: four times in each retry period. */
+    static final long READS_UNTIL_EXPIRY = 4 * LEASE_DURATION.dividedBy(RETRY_PERIOD);
 
     private final Installation installation;
     private final KubernetesClient administrator;

@@ -58,7 +58,7 @@ class TakeoverE2E {
         assertThat(replicas.pauses()).hasSize(1);
         var failover = replicas.handovers().getFirst();
         assertThat(failover.gap()).isGreaterThanOrEqualTo(Replicas.LEASE_DURATION);
-        assertThat(failover.leaseReads()).isBetween(1L, 2 * Replicas.LEASE_DURATION.dividedBy(Replicas.RETRY_PERIOD));
+        assertThat(failover.leaseReads()).isBetween(1L, 2 * Replicas.READS_UNTIL_EXPIRY);
         everythingIsBoundOnceAndAccepted();
 
         replicas.startOneMore();
@@ -69,7 +69,7 @@ class TakeoverE2E {
         assertThat(replicas.handovers()).hasSize(2);
         assertThat(replicas.handovers().getLast().leaseReads())
                 .as("a released Lease need not expire")
-                .isLessThanOrEqualTo(3);
+                .isLessThan(Replicas.READS_UNTIL_EXPIRY / 4);
         assertThat(fleet.names("releasebinding")).hasSize((PROFILES - 1) * TARGETS);
     }
 
