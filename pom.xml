@@ -50,7 +50,6 @@
     <jakarta-servlet.version>6.0.0</jakarta-servlet.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jetty.version>12.1.12</jetty.version>
-    <jmh.version>1.37</jmh.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <logback.version>1.6.6</logback.version>
@@ -277,11 +276,6 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>

@@ -51,9 +51,6 @@ func run(args []string) (load.Report, error) {
 		config.ExpectAllowed, err = strconv.ParseBool(text)
 		return err
 	})
-	flags.BoolVar(&config.Undecided, "undecided", false, "count responses with status 503 instead of treating them as errors")
-	flags.DurationVar(&config.LateAfter, "late-after", 0, "count responses that take longer than this as late; 0 counts none")
-	flags.DurationVar(&config.LateAfter, "patience", 0, "alias of -late-after")
 	flags.IntVar(&config.PID, "pid", 0, "process id of the webhook, to measure its CPU time and memory")
 	flags.DurationVar(&config.TimeLimit, "time-limit", 2*time.Minute, "give up after this long")
 	if err := flags.Parse(args); err != nil {

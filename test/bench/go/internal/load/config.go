@@ -28,9 +28,7 @@ type Config struct {
 	Warmup        int // requests before the measured ones
 	Requests      int
 	ExpectAllowed bool
-	Undecided     bool          // a response may also be 503, which is counted
-	LateAfter     time.Duration // later responses are counted as late, or 0 to count none
-	PID           int           // of the server, or 0 not to measure it
+	PID           int // of the server, or 0 not to measure it
 	TimeLimit     time.Duration
 }
 

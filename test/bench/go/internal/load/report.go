@@ -20,8 +20,6 @@ type Report struct {
 	RSSMb                     float64 `json:"rssMb"`
 	PeakRSSMb                 float64 `json:"peakRssMb"`
 	GeneratorCPUSecondsPer10k float64 `json:"generatorCpuSecondsPer10k"`
-	Undecided                 int     `json:"undecided"`
-	Late                      int     `json:"late"`
 	Errors                    int     `json:"errors"`
 	FirstError                string  `json:"firstError,omitempty"`
 }
@@ -48,8 +46,6 @@ func newReport(config Config, t *tally, c cost) Report {
 		RSSMb:                     stats.Round(c.memory.ResidentMb, 1),
 		PeakRSSMb:                 stats.Round(c.memory.PeakMb, 1),
 		GeneratorCPUSecondsPer10k: per10k(c.generator),
-		Undecided:                 t.undecided,
-		Late:                      t.late,
 		Errors:                    t.errors,
 	}
 	if t.firstError != nil {

@@ -89,28 +89,6 @@ func TestWrongResponsesAreCounted(t *testing.T) {
 	}
 }
 
-func TestUndecidedAndLateResponsesAreCountedSeparately(t *testing.T) {
-	var served atomic.Int64
-	config := configFor(t, serve(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		switch served.Add(1) % 100 {
-		case 0:
-			http.Error(w, "too late", http.StatusServiceUnavailable)
-		case 1:
-			time.Sleep(60 * time.Millisecond)
-			noop.Handler().ServeHTTP(w, r)
-		default:
-			noop.Handler().ServeHTTP(w, r)
-		}
-	})), H1, 10)
-	config.Undecided, config.LateAfter, config.Warmup = true, 50*time.Millisecond, 0
-
-	report, err := Run(config)
-
-	if err != nil || report.Errors != 0 || report.Undecided != 5 || report.Late < 5 {
-		t.Errorf("got %+v, %v", report, err)
-	}
-}
-
 func TestUnexpectedVerdictStopsTheWarmUp(t *testing.T) {
 	config := configFor(t, serve(t, noop.Handler()), H2, 10)
 	config.ExpectAllowed = false

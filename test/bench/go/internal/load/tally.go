@@ -1,7 +1,6 @@
 package load
 
 import (
-	"net/http"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,8 +14,6 @@ type tally struct {
 	latencies []time.Duration
 
 	mu         sync.Mutex
-	undecided  int
-	late       int
 	errors     int
 	firstError error
 }
@@ -34,22 +31,12 @@ func (t *tally) next() (int, bool) {
 // record records the response to request n.
 func (t *tally) record(n int, latency time.Duration, status int, body, uid []byte) {
 	t.latencies[n-t.first] = latency
-	undecided := t.config.Undecided && status == http.StatusServiceUnavailable
-	var err error
-	if !undecided {
-		err = verify(status, body, uid, t.config.ExpectAllowed)
-	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if undecided {
-		t.undecided++
-	}
-	if t.config.LateAfter > 0 && latency > t.config.LateAfter {
-		t.late++
-	}
+	err := verify(status, body, uid, t.config.ExpectAllowed)
 	if err == nil {
 		return
 	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
 	t.errors++
 	if t.firstError == nil {
 		t.firstError = err

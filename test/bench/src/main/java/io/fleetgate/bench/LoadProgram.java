@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,26 +28,14 @@ final class LoadProgram {
 
     /** Measures all requests. For a warm-up, discard the result. */
     Measurement run(ServerProcess server, Load load) throws IOException {
-        return run(server, load, "10s", List.of(), Measurement.class);
-    }
-
-    /** Runs with a client timeout. An undecided response does not count as wrong. */
-    Overload overload(ServerProcess server, Load load, Duration timeout) throws IOException {
-        String milliseconds = timeout.toMillis() + "ms";
-        return run(server, load, milliseconds, List.of("--undecided", "--late-after=" + milliseconds), Overload.class);
-    }
-
-    private <T> T run(ServerProcess server, Load load, String timeout, List<String> flags, Class<T> found)
-            throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 program.toString(),
-                "--url=" + server.url() + "/validate?timeout=" + timeout,
+                "--url=" + server.url() + "/validate?timeout=10s",
                 "--ca=" + ca,
                 "--protocol=" + load.protocol().flag(),
                 "--streams=" + load.streams(),
                 "--requests=" + load.requests(),
                 "--pid=" + server.pid()));
-        command.addAll(flags);
         bodies.forEach(body -> command.add("--body=" + body));
         Process process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -57,7 +44,7 @@ final class LoadProgram {
         if (exitCode(process) != 0) {
             throw new IOException("the load generator failed: " + new String(output, StandardCharsets.UTF_8));
         }
-        return JSON.readValue(output, found);
+        return JSON.readValue(output, Measurement.class);
     }
 
     private static int exitCode(Process process) throws IOException {

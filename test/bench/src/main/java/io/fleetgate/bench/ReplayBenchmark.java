@@ -1,7 +1,6 @@
 package io.fleetgate.bench;
 
 import io.fleetgate.bench.dryrun.StoredAddOnFleet;
-import io.fleetgate.bench.watched.WatchedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +63,24 @@ public final class ReplayBenchmark {
         new StoredAddOnFleet(lists, targets).write();
         try (ServerProcess server = ServerProcess.start(
                 List.of(config.program("cluster").toString(), "--folder=" + lists), folder.resolve("cluster.log"))) {
-            WatchedCluster.kubeconfig(folder.resolve("kubeconfig"), server.url());
+            writeKubeconfig(server.url());
             System.out.printf(Locale.ROOT, "%,d targets, with a memory limit of %s:%n", targets, memoryLimit);
             return new TreeMap<>(Map.of(
                     "webhook", start("webhook", memoryLimit, "--management-listen=off"),
                     // The replayed API server takes no writes.
                     "operator", start("operator", memoryLimit, "--leader-elect=false", "--namespaces=none")));
         }
+    }
+
+    private void writeKubeconfig(String server) throws IOException {
+        Files.writeString(folder.resolve("kubeconfig"), """
+                apiVersion: v1
+                kind: Config
+                clusters: [{name: replay, cluster: {server: "%s"}}]
+                users: [{name: nobody, user: {}}]
+                contexts: [{name: replay, context: {cluster: replay, user: nobody}}]
+                current-context: replay
+                """.formatted(server));
     }
 
     private Start start(String program, String memoryLimit, String... flags) throws IOException {

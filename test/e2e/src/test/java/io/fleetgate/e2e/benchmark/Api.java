@@ -16,12 +16,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Sends plain requests with the operator's HTTP client. Up to 16 may be in flight, as in the operator. */
 public final class Api implements AutoCloseable {
     public static final String JSON = "application/json";
-    static final String MERGE = "application/merge-patch+json";
     public static final String APPLY = "application/apply-patch+yaml";
 
     private static final int WRITERS = 16;
@@ -29,7 +27,6 @@ public final class Api implements AutoCloseable {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final KubernetesClient client;
-    private final AtomicLong latest = new AtomicLong();
 
     /** Acts with the identity of a kubeconfig. */
     public Api(Path kubeconfig) {
@@ -52,16 +49,10 @@ public final class Api implements AutoCloseable {
             if (!response.isSuccessful()) {
                 throw new IOException(method + " " + path + ": " + json);
             }
-            latest.accumulateAndGet(json.at("/metadata/resourceVersion").asLong(), Math::max);
             return json;
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(method + " " + path, e);
         }
-    }
-
-    /** The highest resourceVersion in any response so far. */
-    long latestVersion() {
-        return latest.get();
     }
 
     /** Runs the call for each item, with one concurrent call per writer. */

@@ -136,12 +136,6 @@ final class TenantPlane implements Closeable {
                 + (spec.isEmpty() ? "" : ", spec: {" + spec + "}") + "}";
     }
 
-    void restartProvisioner() throws IOException, InterruptedException {
-        provisioner.close();
-
-        provisioner = startProvisioner();
-    }
-
     /**
      * The provisioner's requests since a log position, including impersonated ones. Excludes its Lease and its
      * cluster-wide lists and watches.
