@@ -1,8 +1,6 @@
 package io.fleetgate.webhook;
 
-import io.fleetgate.admission.ChangeValidator;
 import io.fleetgate.admission.Feature;
-import io.fleetgate.admission.FleetValidator;
 import io.fleetgate.api.catalog.FleetgateKinds;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.memory.Capacity;
@@ -29,8 +27,9 @@ import io.fleetgate.webhook.metrics.StoreMetrics;
 import io.fleetgate.webhook.tls.Canary;
 import io.fleetgate.webhook.tls.Reachability;
 import io.fleetgate.webhook.tls.ServedCertificates;
+import io.fleetgate.webhook.validate.Admission;
 import io.fleetgate.webhook.validate.CallerAuthentication;
-import io.fleetgate.webhook.validate.Decisions;
+import io.fleetgate.webhook.validate.ChangeValidator;
 import io.fleetgate.webhook.validate.SecretPaths;
 import io.fleetgate.webhook.validate.ValidateRoutes;
 import io.fleetgate.webhook.watched.Haproxy;
@@ -125,7 +124,10 @@ final class Webhook implements AutoCloseable {
                 config,
                 tls,
                 sources,
-                new FleetValidator(() -> sources.rules().current().with(config.tenants()), config.rollout()));
+                (stored, change, deadline) -> sources.rules()
+                        .current()
+                        .with(config.tenants())
+                        .admit(stored, change, config.rollout(), deadline));
     }
 
     /** Starts the servers and returns the HTTPS address with the bound port. */
@@ -168,7 +170,7 @@ final class Webhook implements AutoCloseable {
     private ValidateRoutes validate(
             WebhookConfig config, ChangeValidator validator, SecretPaths paths, Metrics metrics) {
         return new ValidateRoutes(
-                new Decisions(
+                new Admission(
                         new KindCatalog(Feature.kindsWithout(config.disabled())),
                         sources.feed()::snapshot,
                         validator,

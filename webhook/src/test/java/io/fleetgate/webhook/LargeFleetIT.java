@@ -3,15 +3,11 @@ package io.fleetgate.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fleetgate.admission.AdmissionRules;
-import io.fleetgate.admission.FleetValidator;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.KindCatalog;
-import io.fleetgate.core.rule.policy.RulePolicy;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.desired.FleetIndexes;
-import io.fleetgate.rollout.resolution.RolloutPolicy;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,9 +28,8 @@ class LargeFleetIT {
 
     @Test
     void aProfileForAllTargetsIsDecidedWithinTheTimeout() throws Exception {
-        AdmissionRules rules = new AdmissionRules(RulePolicy.DEFAULT);
-        try (RunningWebhook webhook = RunningWebhook.over(
-                new FixedFeed(fleet(), List.of()), new FleetValidator(() -> rules, RolloutPolicy.DEFAULT), folder)) {
+        try (RunningWebhook webhook =
+                RunningWebhook.over(new FixedFeed(fleet(), List.of()), RunningWebhook.defaultRules(), folder)) {
             HttpResponse<String> answer = webhook.validate(Reviews.of("Profile", "UPDATE", EVERYTHING));
 
             assertThat(answer.statusCode()).isEqualTo(200);

@@ -3,13 +3,9 @@ package io.fleetgate.webhook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.fleetgate.admission.AdmissionRules;
-import io.fleetgate.admission.FleetValidator;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
-import io.fleetgate.core.rule.policy.RulePolicy;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.webhook.feed.DirectoryFeed;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -68,9 +64,7 @@ class MalformedObjectIT {
     }
 
     private RunningWebhook webhook(Snapshot snapshot) throws Exception {
-        FleetValidator validator =
-                new FleetValidator(() -> new AdmissionRules(RulePolicy.DEFAULT), RolloutPolicy.DEFAULT);
-        return RunningWebhook.over(new FixedFeed(snapshot, List.of()), validator, folder);
+        return RunningWebhook.over(new FixedFeed(snapshot, List.of()), RunningWebhook.defaultRules(), folder);
     }
 
     private static Snapshot stored() {

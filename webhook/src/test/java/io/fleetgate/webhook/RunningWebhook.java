@@ -1,19 +1,22 @@
 package io.fleetgate.webhook;
 
-import io.fleetgate.admission.ChangeValidator;
+import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.admission.Verdict;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.certs.Trust;
 import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.rule.policy.RulePolicy;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.process.ParsedConfig;
 import io.fleetgate.rollout.desired.FleetIndexes;
+import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.rules.DefaultRules;
 import io.fleetgate.webhook.tls.ServedCertificates;
+import io.fleetgate.webhook.validate.ChangeValidator;
 import io.fleetgate.webhook.watched.StaticWatchedFeed;
 import java.io.IOException;
 import java.net.URI;
@@ -46,6 +49,12 @@ final class RunningWebhook implements AutoCloseable {
         this.trust = Trust.inFile(certificates.resolve("ca.crt"));
         this.http2 = client(HttpClient.Version.HTTP_2);
         this.http1 = client(HttpClient.Version.HTTP_1_1);
+    }
+
+    /** The admission rules in their default modes. */
+    static ChangeValidator defaultRules() {
+        AdmissionRules rules = new AdmissionRules(RulePolicy.DEFAULT);
+        return (stored, change, deadline) -> rules.admit(stored, change, RolloutPolicy.DEFAULT, deadline);
     }
 
     /** Serves the demo fleet with the standard rules. */

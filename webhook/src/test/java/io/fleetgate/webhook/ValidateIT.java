@@ -4,10 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.fleetgate.admission.AdmissionRules;
-import io.fleetgate.admission.FleetValidator;
-import io.fleetgate.core.rule.policy.RulePolicy;
-import io.fleetgate.rollout.resolution.RolloutPolicy;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -28,8 +24,7 @@ class ValidateIT {
 
     @BeforeAll
     static void start() throws Exception {
-        AdmissionRules rules = new AdmissionRules(RulePolicy.DEFAULT);
-        webhook = RunningWebhook.withValidator(new FleetValidator(() -> rules, RolloutPolicy.DEFAULT), folder);
+        webhook = RunningWebhook.withValidator(RunningWebhook.defaultRules(), folder);
     }
 
     @Test

@@ -1,22 +1,28 @@
 package io.fleetgate.admission;
 
+import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.api.openbao.OpenBaoKinds;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.GroupKind;
+import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.KindRules;
 import io.fleetgate.core.rule.policy.Mode;
 import io.fleetgate.core.rule.policy.Rule;
 import io.fleetgate.core.rule.policy.RulePolicy;
 import io.fleetgate.core.store.Change;
+import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Deadline;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.blastradius.AccumulatedLoss;
 import io.fleetgate.rollout.blastradius.BlastRadius;
 import io.fleetgate.rollout.impact.ChangeImpact;
+import io.fleetgate.rollout.impact.ImpactWarning;
 import io.fleetgate.rollout.impact.Reinstalls;
 import io.fleetgate.rollout.impact.Transition;
 import io.fleetgate.rollout.resolution.ChangePredicate;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
+import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.rollout.rules.SolarRules;
 import io.fleetgate.templates.rules.ConfigRules;
 import io.fleetgate.tenancy.TenantPolicy;
@@ -31,6 +37,8 @@ import java.util.stream.Stream;
  * Validates changes, with each rule in the mode configured for the object's namespace. Only problems that a change
  * introduces can deny it; unchanged problems of the stored object are warnings. Only the blast radius can deny a
  * deletion. Updates of a terminating object are allowed.
+ *
+ * <p>This class alone chooses which checks a kind gets.
  */
 public final class AdmissionRules {
     private final Map<GroupKind, KindRules<?>> rules;
@@ -63,6 +71,34 @@ public final class AdmissionRules {
     }
 
     /**
+     * Validates the change of one admission request. Unlike a plan, the response also warns about tenant boundaries.
+     *
+     * @param stored the cached fleet; the old object in the change replaces the cached one, because the cache may lag
+     * @param deadline for computing the impact on targets
+     * @throws io.fleetgate.core.store.UndecidableException if an enforced rule needs unavailable data or runs out of
+     *     time
+     */
+    public Verdict admit(Snapshot stored, Change change, RolloutPolicy rollout, Deadline deadline) {
+        ResolvedFleet base = new ResolvedFleet(before(stored, change), rollout, deadline);
+        ResolvedFleet overlay = base.with(ChangeSet.of(change));
+        Verdict verdict = validate(base, overlay, overlay, change);
+        if (!(verdict instanceof Verdict.Allowed)) {
+            return verdict;
+        }
+        if (change.kind().equals(SolarKinds.TARGET) || change.kind().equals(HapticKinds.TEMPLATE_CONFIG)) {
+            return verdict.and(checkHandoff(base.snapshot(), change));
+        }
+        return OpenBaoKinds.ALL.contains(change.kind())
+                ? verdict.and(previewBoundaries(base.snapshot(), change, deadline))
+                : verdict;
+    }
+
+    /** Whether the webhook must also render the object's templates, once these rules have allowed the change. */
+    public static boolean needsRendering(Change change) {
+        return change.kind().equals(HapticKinds.TEMPLATE_CONFIG);
+    }
+
+    /**
      * Validates the object and its references, but not the impact of the change on the fleet.
      *
      * @param overlay the fleet with the whole change set applied, including this change
@@ -89,7 +125,7 @@ public final class AdmissionRules {
         validateObject(evaluation, change);
         LazyImpact impact = new LazyImpact(base, alone, together, change);
         if (ChangePredicate.isPossible(change)) {
-            evaluation.impact(impact, blastRadius);
+            evaluation.impact(impact, blastRadius, warning -> isDuplicate(warning, change, evaluation));
         } else if (ChangePredicate.mayChangeContent(change)) {
             evaluation.contentChange(impact);
         } else if (change.kind().equals(OpenBaoKinds.TENANT)) {
@@ -113,7 +149,7 @@ public final class AdmissionRules {
     }
 
     /** Warns if a Target or config has to wait for a tenant. Plans report this once for each namespace. */
-    Verdict checkHandoff(Snapshot base, Change change) {
+    private Verdict checkHandoff(Snapshot base, Change change) {
         RuleEvaluation evaluation = evaluation(base, change);
         evaluation.checkWithSeverity(Rule.MISSING_TENANT, () -> tenants.missingHandoff(base, change).stream());
         return evaluation.verdict();
@@ -130,6 +166,21 @@ public final class AdmissionRules {
         return blastRadius
                 .accumulated(base, together, alone)
                 .filter(loss -> policy.mode(Rule.BLAST_RADIUS, loss.profile().namespace()) != Mode.OFF);
+    }
+
+    /** The StaysTerminating warning of a Release already names its bindings. */
+    private static boolean isDuplicate(ImpactWarning warning, Change change, RuleEvaluation evaluation) {
+        return warning.rule() == Rule.LIVE_BINDINGS
+                && change.kind().equals(SolarKinds.RELEASE)
+                && evaluation.hasWarning(Reason.STAYS_TERMINATING);
+    }
+
+    private static Snapshot before(Snapshot stored, Change change) {
+        return switch (change) {
+            case Change.Create create -> stored.without(create.kind(), create.key());
+            case Change.Update(FleetObject<?> before, FleetObject<?> _) -> stored.with(before);
+            case Change.Delete(FleetObject<?> before) -> stored.with(before);
+        };
     }
 
     private void add(KindRules<?> kindRules) {

@@ -1,6 +1,5 @@
 package io.fleetgate.admission;
 
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
@@ -20,6 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,14 +74,14 @@ final class RuleEvaluation {
     }
 
     /** Evaluates the impact on targets. Only the blast radius can deny a deletion. */
-    void impact(LazyImpact impact, BlastRadius radius) {
+    void impact(LazyImpact impact, BlastRadius radius, Predicate<ImpactWarning> isDuplicate) {
         Mode strictest = strictestMode();
         checkWithSeverity(Rule.BLAST_RADIUS, () -> impact.blastRadius(radius).stream());
         run(
                 strictestImpactMode().atMost(strictest),
                 () -> impact.warnings().forEach(impactWarning -> {
                     Mode mode = modes.apply(impactWarning.rule()).atMost(strictest);
-                    if (mode != Mode.OFF && !isAlreadyReported(impactWarning)) {
+                    if (mode != Mode.OFF && !isDuplicate.test(impactWarning)) {
                         report(impactWarning.rule(), mode, impactWarning.problem());
                     }
                 }));
@@ -100,15 +100,12 @@ final class RuleEvaluation {
                 found -> impact.reinstalls().forEach(found));
     }
 
-    private Mode strictestMode() {
-        return change instanceof Change.Delete ? Mode.WARN : Mode.ENFORCE;
+    boolean hasWarning(Reason reason) {
+        return warnings.stream().anyMatch(warning -> warning.reason() == reason);
     }
 
-    /** Avoids a duplicate: the StaysTerminating warning already names the bindings of a Release. */
-    private boolean isAlreadyReported(ImpactWarning impactWarning) {
-        return impactWarning.rule() == Rule.LIVE_BINDINGS
-                && change.after().kind().equals(SolarKinds.RELEASE)
-                && warnings.stream().anyMatch(warning -> warning.reason() == Reason.STAYS_TERMINATING);
+    private Mode strictestMode() {
+        return change instanceof Change.Delete ? Mode.WARN : Mode.ENFORCE;
     }
 
     private Mode strictestImpactMode() {

@@ -68,8 +68,8 @@ class MissingTenantTest {
     private static List<String> warnings(TenantPolicy policy, String stored, Change change) {
         Snapshot snapshot =
                 Tenants.stored(Tenants.SHOP + stored).with(HapticKinds.TEMPLATE_CONFIG, Completeness.COMPLETE);
-        return new FleetValidator(() -> new AdmissionRules(RulePolicy.DEFAULT).with(policy), RolloutPolicy.DEFAULT)
-                .validate(snapshot, change, Deadline.UNLIMITED).warnings().stream()
+        return new AdmissionRules(RulePolicy.DEFAULT)
+                .with(policy).admit(snapshot, change, RolloutPolicy.DEFAULT, Deadline.UNLIMITED).warnings().stream()
                         .filter(warning -> warning.reason() == Reason.NOT_PROVISIONED)
                         .map(Problem::statement)
                         .toList();

@@ -1,11 +1,9 @@
 package io.fleetgate.webhook.validate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.admission.CanaryObject;
-import io.fleetgate.admission.ChangeValidator;
 import io.fleetgate.admission.Verdict;
-import io.fleetgate.api.haptic.HapticKinds;
-import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.object.KindCatalog;
 import io.fleetgate.core.problem.Problem;
@@ -15,14 +13,22 @@ import io.fleetgate.core.store.Deadline;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.templates.watched.watch.GroupVersionResource;
+import io.fleetgate.webhook.http.Body;
+import io.fleetgate.webhook.http.ClockDeadline;
 import io.fleetgate.webhook.http.ResponseDeadline;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts an admission request to a change and validates it. Requests for unrelated resources are allowed. */
-final class Admission {
+/**
+ * Parses an AdmissionReview and decides it within the request's deadline. The admission rules validate Fleetgate's own
+ * kinds, and configs validate the resources that they watch. Requests for other resources are allowed.
+ */
+public final class Admission {
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
     private static final Verdict ALLOWED = new Verdict.Allowed(List.of());
 
@@ -35,32 +41,50 @@ final class Admission {
      */
     private static final String ALL_CONTROLLERS = "system:kube-controller-manager";
 
+    /** Rendering stops this long before the deadline, so that the response arrives in time. */
+    private static final long RESPONSE_NANOS = Duration.ofMillis(20).toNanos();
+
     private final KindCatalog kinds;
+    private final Supplier<Snapshot> feed;
     private final ChangeValidator validator;
-
-    Admission(KindCatalog kinds, ChangeValidator validator) {
-        this.kinds = kinds;
-        this.validator = validator;
-    }
-
-    boolean validates(GroupKind groupKind) {
-        return kinds.find(groupKind).isPresent();
-    }
+    private final Function<CallerTrust, ResourceValidator> configs;
+    private final ReviewReader reader;
+    private final Duration timeout;
+    private final Duration impactTimeout;
 
     /**
-     * Decides one request.
+     * Creates the decision logic of a webhook.
      *
-     * @param snapshot the cached fleet
-     * @param resources validates against the current configs
-     * @param impactDeadline the deadline for computing the impact on targets
-     * @param time the deadline for the response
+     * @param kinds the kinds that the admission rules validate
+     * @param feed the cached fleet
+     * @param configs returns a validator for the current configs; called once per request
+     * @param timeout the maximum time for one request
+     * @param impactTimeout the maximum part of that time for computing the impact on targets
      */
-    Verdict decide(
-            AdmissionRequest request,
-            Snapshot snapshot,
-            ResourceValidator resources,
-            Deadline impactDeadline,
-            ResponseDeadline time) {
+    public Admission(
+            KindCatalog kinds,
+            Supplier<Snapshot> feed,
+            ChangeValidator validator,
+            Function<CallerTrust, ResourceValidator> configs,
+            Duration timeout,
+            Duration impactTimeout) {
+        this.kinds = kinds;
+        this.feed = feed;
+        this.validator = validator;
+        this.configs = configs;
+        this.reader = new ReviewReader(groupKind -> kinds.find(groupKind).isPresent());
+        this.timeout = timeout;
+        this.impactTimeout = impactTimeout;
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    Verdict decide(Body body, CallerTrust caller, Exchange exchange) {
+        ResourceValidator resources = configs.apply(caller);
+        AdmissionRequest request = reader.read(body, resources::validates);
+        exchange.read(request);
         if (!request.concernsObject()) {
             return ALLOWED;
         }
@@ -72,23 +96,29 @@ final class Admission {
                     "use another name")));
         }
         Optional<Kind<?>> kind = kinds.find(request.groupKind());
+        ResponseDeadline time = new ClockDeadline(exchange.deadlineNanos() - RESPONSE_NANOS);
         return kind.isPresent()
-                ? validate(kind.get(), request, snapshot, resources, impactDeadline, time)
+                ? validate(kind.get(), request, resources, impactDeadline(exchange), time)
                 : validateWatched(request, resources, time);
+    }
+
+    /** At most half of the remaining time, so that a response without impact warnings still arrives. */
+    private Deadline impactDeadline(Exchange exchange) {
+        Duration half = exchange.timeLeft().dividedBy(2);
+        return ClockDeadline.of(half.compareTo(impactTimeout) < 0 ? half : impactTimeout);
     }
 
     private Verdict validate(
             Kind<?> kind,
             AdmissionRequest request,
-            Snapshot snapshot,
             ResourceValidator resources,
             Deadline impactDeadline,
             ResponseDeadline time) {
         Optional<Change> change = change(kind, request);
         Verdict verdict = change.isPresent()
-                ? validator.validate(snapshot, change.get(), impactDeadline)
+                ? validator.validate(feed.get(), change.get(), impactDeadline)
                 : new Verdict.Allowed(skipValidation(kind, request));
-        if (change.isPresent() && kind.equals(HapticKinds.TEMPLATE_CONFIG) && verdict instanceof Verdict.Allowed) {
+        if (change.isPresent() && verdict instanceof Verdict.Allowed && AdmissionRules.needsRendering(change.get())) {
             verdict = verdict.and(resources.validateConfig(change.get(), time));
         }
         return verdict.and(validateWatchedFleet(request, resources, time));

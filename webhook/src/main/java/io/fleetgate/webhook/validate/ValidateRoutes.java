@@ -27,7 +27,7 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
     private static final Logger LOG = LoggerFactory.getLogger(ValidateRoutes.class);
     private static final Pattern JSON = Pattern.compile("(?i)application/json([; ].*)?");
 
-    private final Decisions decisions;
+    private final Admission admission;
     private final CallerAuthentication callers;
     private final BodyReader bodies;
     private final Deadlines deadlines;
@@ -37,13 +37,13 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
 
     /** Creates the routes. {@code isReady} is asked only after a request could not be fully decided. */
     public ValidateRoutes(
-            Decisions decisions,
+            Admission admission,
             CallerAuthentication callers,
             BodyReader bodies,
             Deadlines deadlines,
             BooleanSupplier isReady,
             AdmissionObserver observer) {
-        this.decisions = decisions;
+        this.admission = admission;
         this.callers = callers;
         this.bodies = bodies;
         this.deadlines = deadlines;
@@ -60,7 +60,7 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
     }
 
     private void validate(Context context) throws IOException {
-        Exchange exchange = new Exchange(context, decisions.limit(), observer, log);
+        Exchange exchange = new Exchange(context, admission.timeout(), observer, log);
         Verdict verdict;
         try {
             verdict = decide(context, exchange);
@@ -87,7 +87,7 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
         CallerTrust caller = callers.of(context);
         try (Body body = read(context, exchange.timeLeft())) {
             deadlines.watch(exchange);
-            return decisions.decide(body, caller, exchange);
+            return admission.decide(body, caller, exchange);
         } finally {
             deadlines.forget(exchange);
         }

@@ -1,10 +1,11 @@
-package io.fleetgate.admission;
+package io.fleetgate.webhook.validate;
 
+import io.fleetgate.admission.Verdict;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.Deadline;
 import io.fleetgate.core.store.Snapshot;
 
-/** Validates a change against the fleet, as a pure function. */
+/** Validates a change against the fleet, with the rules that are in effect. */
 @FunctionalInterface
 public interface ChangeValidator {
 

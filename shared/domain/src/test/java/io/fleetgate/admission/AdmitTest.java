@@ -20,7 +20,7 @@ import io.fleetgate.rollout.resolution.RolloutPolicy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FleetValidatorTest {
+class AdmitTest {
     private static final Deadline NO_TIME = () -> true;
 
     @Test
@@ -61,8 +61,8 @@ class FleetValidatorTest {
     void aChangeWithoutImpactOnTargetsCannotTimeOut() {
         FleetObject<?> profile = profile("{}");
 
-        Verdict verdict = new FleetValidator(() -> new AdmissionRules(RulePolicy.DEFAULT), RolloutPolicy.DEFAULT)
-                .validate(fleet(), new Change.Update(profile, profile), NO_TIME);
+        Verdict verdict = new AdmissionRules(RulePolicy.DEFAULT)
+                .admit(fleet(), new Change.Update(profile, profile), RolloutPolicy.DEFAULT, NO_TIME);
 
         assertThat(verdict).isInstanceOf(Verdict.Allowed.class);
         assertThat(reasons(verdict.warnings())).doesNotContain("NotComputed");
@@ -78,11 +78,12 @@ class FleetValidatorTest {
     @Test
     void eitherOfTwoMalformedObjectsCanBeFixedOrDeletedFirst() {
         Snapshot stored = fleet().withUnreadable(malformedProfile("p")).withUnreadable(malformedProfile("other"));
-        FleetValidator validator =
-                new FleetValidator(() -> new AdmissionRules(RulePolicy.DEFAULT), RolloutPolicy.DEFAULT);
+        AdmissionRules rules = new AdmissionRules(RulePolicy.DEFAULT);
 
-        Verdict fixed = validator.validate(stored, new Change.Update(profile("[]"), profile("{}")), Deadline.UNLIMITED);
-        Verdict deleted = validator.validate(stored, new Change.Delete(profile("[]")), Deadline.UNLIMITED);
+        Verdict fixed = rules.admit(
+                stored, new Change.Update(profile("[]"), profile("{}")), RolloutPolicy.DEFAULT, Deadline.UNLIMITED);
+        Verdict deleted =
+                rules.admit(stored, new Change.Delete(profile("[]")), RolloutPolicy.DEFAULT, Deadline.UNLIMITED);
 
         assertThat(fixed).isInstanceOf(Verdict.Allowed.class);
         assertThat(reasons(fixed.warnings())).contains("NotComputed");
@@ -109,8 +110,8 @@ class FleetValidatorTest {
     /** Deletes a Registry that has no finalizer. */
     private static Verdict delete(Snapshot stored) {
         FleetObject<?> registry = object(SolarKinds.REGISTRY, "r", "{\"hostname\":\"r.example.com\"}");
-        return new FleetValidator(() -> new AdmissionRules(RulePolicy.DEFAULT), RolloutPolicy.DEFAULT)
-                .validate(stored.with(registry), new Change.Delete(registry), Deadline.UNLIMITED);
+        return new AdmissionRules(RulePolicy.DEFAULT)
+                .admit(stored.with(registry), new Change.Delete(registry), RolloutPolicy.DEFAULT, Deadline.UNLIMITED);
     }
 
     private static FleetObject<?> rendering(String registry) {
@@ -118,8 +119,7 @@ class FleetValidatorTest {
     }
 
     private static Verdict validate(RulePolicy policy, FleetObject<?> created, Deadline deadline) {
-        return new FleetValidator(() -> new AdmissionRules(policy), RolloutPolicy.DEFAULT)
-                .validate(fleet(), new Change.Create(created), deadline);
+        return new AdmissionRules(policy).admit(fleet(), new Change.Create(created), RolloutPolicy.DEFAULT, deadline);
     }
 
     private static List<String> reasons(List<Problem> problems) {
