@@ -25,6 +25,13 @@ import java.util.stream.Stream;
  */
 record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
 
+    /**
+     * The part of a plan that belongs to tenancy.
+     *
+     * @param awaitingHandoff the namespaces of affected targets that are not handed over after the changes
+     */
+    record Part(List<TenantPlan> tenants, List<String> awaitingHandoff, List<PlanProblem> problems) {}
+
     static Boundaries of(TenantPolicy policy, Snapshot stored, List<Proposal> proposals, ChangeSet changes) {
         Snapshot base = stored;
         for (Proposal proposal : proposals) {
@@ -36,12 +43,14 @@ record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
         return new Boundaries(new TenantPlanner(policy), base, changes);
     }
 
-    List<TenantPlan> plans(Deadline deadline) {
-        return planner.plan(base, changes, deadline);
+    Part plan(Collection<ObjectKey> affectedTargets, PlanSize size, Deadline deadline) {
+        List<TenantPlan> tenants = planner.plan(base, changes, deadline);
+        tenants.forEach(tenant -> size.addObjects(tenant.objects().size()));
+        List<String> awaitingHandoff = awaitingHandoff(affectedTargets);
+        return new Part(tenants, awaitingHandoff, problems(tenants, awaitingHandoff));
     }
 
-    /** The namespaces of these targets that are not handed over after the changes. */
-    List<String> awaitingHandoff(Collection<ObjectKey> targets) {
+    private List<String> awaitingHandoff(Collection<ObjectKey> targets) {
         return targets.stream()
                 .map(ObjectKey::namespace)
                 .distinct()
@@ -53,7 +62,7 @@ record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
      * Warnings, reported on the Namespace, about boundaries that cannot be provisioned and targets that therefore
      * cannot be rendered.
      */
-    List<PlanProblem> problems(List<TenantPlan> plans, List<String> awaitingHandoff) {
+    private List<PlanProblem> problems(List<TenantPlan> plans, List<String> awaitingHandoff) {
         return Stream.concat(
                         plans.stream()
                                 .flatMap(plan -> BoundaryWarnings.obstacles(plan)

@@ -18,13 +18,12 @@ final class PlanSize {
     private static final long OBJECT = 2_000;
 
     private final PlanBudget budget;
-    private final int targets;
+    private int targets;
     private long taken;
     private long needed;
 
-    private PlanSize(PlanBudget budget, int targets) {
+    PlanSize(PlanBudget budget) {
         this.budget = budget;
-        this.targets = targets;
     }
 
     /**
@@ -32,10 +31,9 @@ final class PlanSize {
      *
      * @throws PlanTooLargeException if the budget is too small
      */
-    static PlanSize of(int targets, PlanBudget budget) {
-        PlanSize size = new PlanSize(budget, targets);
-        size.require(targets * ORDINARY_TARGET);
-        return size;
+    void reserve(int count) {
+        targets = count;
+        require(count * ORDINARY_TARGET);
     }
 
     void add(ResolvedTarget target) {

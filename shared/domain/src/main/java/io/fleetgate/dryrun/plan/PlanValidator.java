@@ -54,15 +54,15 @@ record PlanValidator(AdmissionRules rules, ResolvedFleet before, ResolvedFleet a
     /**
      * Returns all problems, errors first, then by document and line.
      *
-     * @param blockers problems of targets that were found elsewhere
+     * @param featureProblems the problems that the features found while planning
      */
-    List<PlanProblem> validate(Collection<ObjectKey> reached, List<PlanProblem> blockers) {
+    List<PlanProblem> validate(Collection<ObjectKey> affected, List<PlanProblem> featureProblems) {
         List<PlanProblem> problems = new ArrayList<>(proposed.problems());
-        problems.addAll(blockers);
+        problems.addAll(featureProblems);
         if (proposed.changes().size() > 1) {
-            addAccumulated(reached, problems);
+            addAccumulated(affected, problems);
         }
-        MergedReinstalls reinstalls = new MergedReinstalls(before, after, () -> transitions(reached));
+        MergedReinstalls reinstalls = new MergedReinstalls(before, after, () -> transitions(affected));
         // A merged warning goes to the first change that takes part, which must not depend on the order of the
         // documents.
         Map<ObjectId, List<Problem>> found = new HashMap<>();
@@ -108,8 +108,8 @@ record PlanValidator(AdmissionRules rules, ResolvedFleet before, ResolvedFleet a
                 : before.with(ChangeSet.of(change));
     }
 
-    private void addAccumulated(Collection<ObjectKey> reached, List<PlanProblem> problems) {
-        List<Transition> together = transitions(reached);
+    private void addAccumulated(Collection<ObjectKey> affected, List<PlanProblem> problems) {
+        List<Transition> together = transitions(affected);
         Stream<ChangeImpact> alone = proposed.changes().keySet().stream()
                 .filter(ChangePredicate::isPossible)
                 .map(this::effect);

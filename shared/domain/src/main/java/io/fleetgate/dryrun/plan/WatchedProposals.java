@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Plans the proposals for non-fleet objects that configs watch. */
+/** Plans what proposals do to configs, and the proposals for non-fleet objects that configs watch. */
 final class WatchedProposals {
     private final WatchedConfigs watched;
     private final List<Proposal> rest = new ArrayList<>();
@@ -43,6 +43,13 @@ final class WatchedProposals {
     private final List<ObjectNode> stored = new ArrayList<>();
     private final List<ObjectNode> given;
     private final Namespaces namespaces;
+
+    /**
+     * The part of a plan that belongs to templates.
+     *
+     * @param writes the writes to the watched objects, limited to the fields that configs see
+     */
+    record Part(RenderedChanges rendered, List<SetPlan> applied, List<ObjectPlan> writes, List<PlanProblem> problems) {}
 
     private WatchedProposals(WatchedConfigs watched, List<ObjectNode> given) {
         this.watched = watched;
@@ -69,13 +76,14 @@ final class WatchedProposals {
         return rest;
     }
 
-    /** The writes to the watched objects, limited to the fields that configs see. */
-    List<ObjectPlan> objects() {
-        return objects;
+    Part plan(Snapshot base, Proposed proposed, PlanSize size, Deadline deadline) {
+        RenderedChanges rendered = render(proposed, deadline);
+        size.addRendered(rendered.plans());
+        return new Part(rendered, applied(base, proposed, rendered, deadline), objects, problems(proposed, rendered));
     }
 
     /** Renders the affected configs with these changes and the proposed config changes. */
-    RenderedChanges render(Proposed proposed, Deadline deadline) {
+    private RenderedChanges render(Proposed proposed, Deadline deadline) {
         List<ConfigChange> configs = proposed.changes().keySet().stream()
                 .flatMap(change -> ConfigChange.of(change).stream())
                 .toList();
@@ -90,7 +98,7 @@ final class WatchedProposals {
     }
 
     /** Previews the applier for every proposed config, changed or not, and every affected config. Sorted by config. */
-    List<SetPlan> applied(Snapshot base, Proposed proposed, RenderedChanges rendered, Deadline deadline) {
+    private List<SetPlan> applied(Snapshot base, Proposed proposed, RenderedChanges rendered, Deadline deadline) {
         Kind<?> kind = HapticKinds.TEMPLATE_CONFIG;
         Map<ObjectKey, FleetObject<?>> configs = new TreeMap<>();
         if (watched.checks().cluster().isPresent()) {
@@ -112,7 +120,7 @@ final class WatchedProposals {
     }
 
     /** The problems of the proposals and of the rendered output, each located at the document that causes it. */
-    List<PlanProblem> problems(Proposed proposed, RenderedChanges rendered) {
+    private List<PlanProblem> problems(Proposed proposed, RenderedChanges rendered) {
         List<PlanProblem> all = new ArrayList<>(problems);
         for (ConfigProblem found : rendered.problems()) {
             ObjectId config = new ObjectId(HapticKinds.TEMPLATE_CONFIG, found.config());
