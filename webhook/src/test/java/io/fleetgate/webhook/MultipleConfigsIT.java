@@ -113,7 +113,7 @@ class MultipleConfigsIT {
     void renderingUsesTheDecisionTimeoutAndNotTheImpactTimeout() throws Exception {
         cluster.ingresses.put(ingress("shop", "a", ""));
         cluster.configs.put(config("shop", "edge", INGRESSES, "# x", ""));
-        cluster.open("consequence-timeout=1ms", "decision-timeout=30s");
+        cluster.open("impact-timeout=1ms", "decision-timeout=30s");
         String long10ms = "{% for i in seq(4000) %}{% for j in seq(20) %}{% endfor %}{% endfor %}" + REFUSES;
 
         JsonNode answer = cluster.update(

@@ -25,7 +25,7 @@ public record AdmissionConfig(boolean isEnabled, boolean isLocal, Optional<Path>
             "render-secrets",
             "true|false",
             "false",
-            "Whether admission renders a submitted config that watches Secrets for a caller that only knows the secret path.");
+            "Whether admission renders a submitted config that watches Secrets when only the secret path authenticates the caller.");
 
     static AdmissionConfig of(SettingValues values, ListenAddress listen, StoreLocation store, ApiListener api) {
         return new AdmissionConfig(

@@ -11,7 +11,7 @@ public sealed interface ApiListener {
             "api-listen",
             "HOST:PORT|off",
             "",
-            "Separate HTTPS address for /v1/. If unset, /v1/ is served on --listen, where with --auth it replaces /validate.");
+            "Separate HTTPS address for /v1/. If unset, /v1/ is served on --listen. With --auth, it then replaces /validate there.");
 
     /** Not served. */
     record Off() implements ApiListener {}

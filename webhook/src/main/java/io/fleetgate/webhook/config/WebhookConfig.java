@@ -76,7 +76,7 @@ public record WebhookConfig(
                     "cert-mode",
                     "issue|mounted",
                     "issue",
-                    "What to do if --cert-dir is empty. issue: generate a CA and a certificate there. mounted: wait for them, live but not ready."),
+                    "What to do if --cert-dir is empty. issue: generate a CA and a certificate there. mounted: wait for the files; until then the process is live but not ready."),
             new Setting(
                     "server-names",
                     "NAME,...",
@@ -108,11 +108,12 @@ public record WebhookConfig(
                     "2s",
                     "Maximum time for one /validate response. The caller's timeout may shorten it."),
             new Setting(
-                    "consequence-timeout",
+                    "impact-timeout",
                     "DURATION",
                     "1s",
                     "Maximum time to compute a change's impact on targets, capped at half of the remaining response time. On timeout, a"
-                            + " warning is returned, or no decision if a rule could deny the change for its impact."),
+                            + " warning is returned, or no decision if a rule could deny the change for its impact.",
+                    List.of("consequence-timeout")),
             new Setting("dry-run-timeout", "DURATION", "10s", "Maximum time for one /v1/dry-run plan."),
             new Setting(
                     "rules",
@@ -148,7 +149,7 @@ public record WebhookConfig(
         Optional<ListenAddress> management = management(values, store);
         Duration staleAfter = FleetSettings.staleAfter(values);
         Duration decisionTimeout = values.duration("decision-timeout");
-        Duration impactTimeout = values.duration("consequence-timeout");
+        Duration impactTimeout = values.duration("impact-timeout");
         Duration dryRunTimeout = values.duration("dry-run-timeout");
         RulesLocation rules = RulesLocation.of(values, store);
         Set<Feature> disabled = disabled(values, store);
@@ -222,7 +223,8 @@ public record WebhookConfig(
     private static Optional<String> registration(SettingValues values, StoreLocation store) {
         Optional<String> name = values.optional("registration");
         if (name.isPresent() && !(store instanceof StoreLocation.Cluster && DnsSubdomain.isValid(name.get()))) {
-            values.refuse("registration", "must be the name of an object, and needs --store=cluster");
+            values.refuse(
+                    "registration", "must be the name of a ValidatingWebhookConfiguration, and needs --store=cluster");
         }
         return name;
     }

@@ -2,9 +2,13 @@ package io.fleetgate.webhook.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fleetgate.process.Arguments;
+import io.fleetgate.process.CommandLine;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.process.ParsedConfig;
 import io.fleetgate.process.Setting;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +39,15 @@ class WebhookConfigTest {
 
         assertThat(config.store()).isEqualTo(new StoreLocation.Directory(Path.of("fleet")));
         assertThat(config.managementListen()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"impact-timeout", "consequence-timeout"})
+    void theImpactTimeoutHasTwoNamesAsAFlagAndInASettingsFile(String name, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("settings"), name + ": 300ms\n");
+
+        assertThat(parsed("--" + name + "=200ms").impactTimeout()).isEqualTo(Duration.ofMillis(200));
+        assertThat(parsed("--config=" + file).impactTimeout()).isEqualTo(Duration.ofMillis(300));
     }
 
     @Test
@@ -124,6 +138,12 @@ class WebhookConfigTest {
     void everySettingHasItsDescription() {
         assertThat(WebhookConfig.SETTINGS)
                 .allSatisfy(setting -> assertThat(setting.description()).endsWith("."));
+    }
+
+    private static WebhookConfig parsed(String argument) {
+        Arguments arguments = new CommandLine("webhook", "", WebhookConfig.SETTINGS).parse(List.of(argument));
+        assertThat(arguments).isInstanceOf(Arguments.Start.class);
+        return valid(((Arguments.Start) arguments).values());
     }
 
     private static WebhookConfig valid(Map<String, String> given) {
