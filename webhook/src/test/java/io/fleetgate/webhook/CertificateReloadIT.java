@@ -147,7 +147,7 @@ class CertificateReloadIT {
             assertThat(Canary.RELEASE.failure(validating.address(), leaf)).isEmpty();
             assertThat(Canary.RELEASE.failure(validating.address(), renewal.leaf()))
                     .isPresent();
-            assertThat(Canary.RELEASE.failure(allowing.address(), leaf)).contains("it was not denied");
+            assertThat(Canary.RELEASE.failure(allowing.address(), leaf)).contains("the canary request was not denied");
             assertThat(Canary.LEASE.failure(allowing.address(), leaf)).isEmpty();
         }
     }

@@ -39,7 +39,7 @@ final class DeletionWarnings {
             Snapshot overlay, FleetObject<RenderArtifactSpec> artifact, Consumer<Problem> warnings) {
         if (TagCredentials.of(overlay, artifact) instanceof TagCredentials.Refused(var reason, String message)) {
             warnings.accept(Problem.warning(
-                    "", Reason.STAYS_TERMINATING, "stays Terminating, its tag cannot be deleted: " + message));
+                    "", Reason.STAYS_TERMINATING, "stays Terminating, because its tag cannot be deleted: " + message));
         }
     }
 

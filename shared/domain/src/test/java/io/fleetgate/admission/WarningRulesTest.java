@@ -71,7 +71,7 @@ class WarningRulesTest {
         String chart = object("RenderArtifact", "ns/chart", "", "registryRef: {name: deploy}");
 
         assertThat(deleting(chart, SolarKinds.RENDER_ARTIFACT, "ns/chart"))
-                .isEqualTo("stays Terminating, its tag cannot be deleted: Registry ns/deploy does not exist");
+                .isEqualTo("stays Terminating, because its tag cannot be deleted: Registry ns/deploy does not exist");
     }
 
     @ParameterizedTest(name = "{0}")

@@ -84,7 +84,7 @@ public record AuthenticationFilter(Optional<Callers> callers, Quotas quotas) {
         } catch (PlanTooLargeException e) {
             throw ErrorCode.PLAN_TOO_LARGE.refusal(
                     (isUnlimited ? e.getMessage() : "the plan exceeds the memory budget for plans")
-                            + "; change less at once, or give this process a larger heap");
+                            + "; split the change, or give this process a larger heap");
         } catch (UndecidableException e) {
             if (isUnlimited) {
                 throw e;

@@ -41,7 +41,7 @@ final class ReviewedPermissions implements CallerPermissions {
     public synchronized void require(Kind<?> kind, String namespace) {
         if (!mayList(kind, namespace) && reviewed.size() >= MAX_REVIEWS) {
             throw ErrorCode.PLAN_TOO_LARGE.refusal("the request needs more than " + MAX_REVIEWS
-                    + " access reviews; ask about fewer namespaces at once");
+                    + " access reviews; send objects from fewer namespaces in one request");
         }
         CallerPermissions.super.require(kind, namespace);
     }

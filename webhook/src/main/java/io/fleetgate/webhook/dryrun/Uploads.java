@@ -23,7 +23,8 @@ public record Uploads(BodyReader bodies, Deadlines deadlines, Duration limit) {
     Body read(Context context) throws IOException {
         if (!Objects.requireNonNullElse(context.header("Content-Encoding"), "identity")
                 .matches("(?i)identity|(x-)?gzip")) {
-            throw ErrorCode.UNSUPPORTED_MEDIA_TYPE.refusal("Content-Encoding must be gzip, or left out");
+            throw ErrorCode.UNSUPPORTED_MEDIA_TYPE.refusal(
+                    "Content-Encoding is not supported; use gzip, or omit the header");
         }
         try (TimedBody timed = new TimedBody(context.bodyInputStream(), deadlines, limit)) {
             Body sent = bodies.read(timed, context.contentLength());

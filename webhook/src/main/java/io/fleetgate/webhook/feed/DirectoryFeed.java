@@ -36,7 +36,7 @@ public final class DirectoryFeed implements Feed {
         if (!Files.isDirectory(folder)) {
             throw new StartException("cannot read the fleet in " + folder + ": "
                     + (Files.exists(folder)
-                            ? "it is a file; name the folder that it is in"
+                            ? "the path is a file; give the directory that contains it"
                             : "the folder does not exist"));
         }
         InputSet files;

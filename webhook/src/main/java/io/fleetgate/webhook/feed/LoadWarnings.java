@@ -34,7 +34,7 @@ public final class LoadWarnings {
                 }
             } else if (object.isDeleted()) {
                 warnings.add(
-                        filed.place() + ": " + name + " is not loaded: it is being deleted, and no finalizer holds it");
+                        filed.place() + ": " + name + " is not loaded: it has a deletionTimestamp and no finalizer");
             } else if (rules.validate(feed.snapshot(), new Change.Create(object)) instanceof Verdict.Denied denied) {
                 denied.problems()
                         .forEach(problem -> warnings.add(filed.place(problem.path()) + ": " + name

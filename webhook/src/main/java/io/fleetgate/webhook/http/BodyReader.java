@@ -77,6 +77,6 @@ public final class BodyReader {
     }
 
     private ProblemException tooLarge() {
-        return ErrorCode.BODY_TOO_LARGE.refusal("a body may have up to " + limit + " bytes");
+        return ErrorCode.BODY_TOO_LARGE.refusal("the body exceeds the limit of " + limit + " bytes");
     }
 }

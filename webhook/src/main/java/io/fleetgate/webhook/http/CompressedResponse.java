@@ -87,7 +87,7 @@ public final class CompressedResponse {
             deflating.write(bytes, offset + fitting, length - fitting);
             if (compressed.size() > MAX_COMPRESSED) {
                 throw ErrorCode.PLAN_TOO_LARGE.refusal(
-                        "the response exceeds 16 MiB even when compressed; ask with objects=change, or change less at once");
+                        "the response exceeds 16 MiB even when compressed; add the query parameter objects=change, or split the change");
             }
         }
 

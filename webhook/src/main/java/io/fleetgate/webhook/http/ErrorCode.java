@@ -5,7 +5,7 @@ public enum ErrorCode {
     MALFORMED_BODY(400, "MalformedBody", "The body cannot be read"),
     MALFORMED_REVIEW(400, "MalformedReview", "The body is not a valid AdmissionReview"),
     MALFORMED_REQUEST(400, "MalformedRequest", "The request cannot be read"),
-    NESTED_TOO_DEEP(400, "NestedTooDeep", "The body is nested too deep"),
+    NESTED_TOO_DEEP(400, "NestedTooDeep", "The body is nested too deeply"),
     UNAUTHORIZED(401, "Unauthorized", "The caller is not authenticated"),
     FORBIDDEN(403, "Forbidden", "The caller may not read the requested objects"),
     NOT_FOUND(404, "NotFound", "Not found"),

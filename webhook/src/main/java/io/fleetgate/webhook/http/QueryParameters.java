@@ -19,8 +19,8 @@ public final class QueryParameters {
                 .sorted()
                 .findFirst()
                 .ifPresent(name -> {
-                    throw ErrorCode.MALFORMED_REQUEST.refusal("there is no query parameter "
-                            + PrintableText.quoted(name) + "; use " + String.join(", ", known));
+                    throw ErrorCode.MALFORMED_REQUEST.refusal("unknown query parameter " + PrintableText.quoted(name)
+                            + "; use " + String.join(", ", known));
                 });
     }
 }

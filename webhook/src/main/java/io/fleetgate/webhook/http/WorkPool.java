@@ -47,7 +47,7 @@ public final class WorkPool implements AutoCloseable {
             throw ErrorCode.OVERLOADED.refusal("too many plans and explanations are in progress; try again");
         } catch (TimeoutException e) {
             throw ErrorCode.DEADLINE_EXCEEDED.refusal(
-                    "the request timed out; send fewer documents, or ask for less, at once");
+                    "the request timed out; send fewer documents, or request less detail");
         } catch (ExecutionException e) {
             throw e.getCause() instanceof Exception cause ? cause : e;
         } finally {

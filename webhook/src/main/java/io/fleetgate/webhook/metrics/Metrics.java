@@ -43,7 +43,7 @@ public final class Metrics implements Consumer<RoutesConfig> {
     public void addMemoryUsage(Supplier<Number> usage) {
         gauge(
                 "fleetgate.memory.usage.ratio",
-                "Used share of the memory for the cache. At 1 the largest kinds are dropped.",
+                "Fraction of the cache's memory budget that is in use. At 1, the largest kinds are dropped.",
                 usage);
     }
 

@@ -65,7 +65,7 @@ public final class StoreMetrics {
                         .orElse(0L));
         counter(
                 "lists",
-                "Lists that were started; more than one after expired watches and outages.",
+                "List requests started. An expired watch or an outage causes a relist.",
                 kind,
                 of -> status(of, kind).map(KindStatus::lists).orElse(0L));
         counter(

@@ -37,7 +37,7 @@ public enum Canary {
     public Optional<String> failure(ListenAddress listener, X509Certificate served) {
         try {
             return send(listener, served).at("/response/allowed").asBoolean(true)
-                    ? Optional.of("it was not denied")
+                    ? Optional.of("the canary request was not denied")
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));

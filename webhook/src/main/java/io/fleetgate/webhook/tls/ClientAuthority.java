@@ -27,7 +27,7 @@ public final class ClientAuthority {
         try {
             CaBundle authorities = CaBundle.read(Files.readString(file, StandardCharsets.ISO_8859_1));
             if (authorities.certificates().isEmpty()) {
-                throw new StartException("--client-ca=" + file + " holds no certificate; give the CA in PEM format");
+                throw new StartException("--client-ca=" + file + " contains no certificate; give the CA in PEM format");
             }
             return new ClientAuthority(authorities);
         } catch (IOException e) {
@@ -55,7 +55,7 @@ public final class ClientAuthority {
 
             @Override
             public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-                throw new CertificateException("a listener calls no server");
+                throw new CertificateException("this trust manager verifies only client certificates");
             }
 
             @Override

@@ -135,8 +135,8 @@ public final class ServedCertificates implements AutoCloseable {
             refuse(List.of(String.valueOf(e.getMessage())));
         } catch (RuntimeException e) {
             // All replicas read the same files, so a bad file must not crash them all at once.
-            refuse(List.of(
-                    "not served: the files cannot be checked, " + e.getClass().getSimpleName()));
+            refuse(List.of("not served: cannot check the certificate files: "
+                    + e.getClass().getSimpleName()));
         }
     }
 

@@ -69,7 +69,8 @@ final class RequestFields {
             throw ErrorCode.MALFORMED_REVIEW.refusal("the AdmissionReview has no request");
         }
         if (uid.isEmpty()) {
-            throw ErrorCode.MALFORMED_REVIEW.refusal("request.uid is missing; the response must repeat it");
+            throw ErrorCode.MALFORMED_REVIEW.refusal(
+                    "request.uid is missing; set it, because the response must contain the same uid");
         }
         if (groupKind == null) {
             throw ErrorCode.MALFORMED_REVIEW.refusal("request.kind is missing");

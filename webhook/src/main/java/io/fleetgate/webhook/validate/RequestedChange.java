@@ -81,7 +81,7 @@ final class RequestedChange {
         try {
             return (ObjectNode) StoredTree.copyOf(document).tree();
         } catch (IOException e) {
-            throw new UncheckedIOException("a tree in memory cannot be read", e);
+            throw new UncheckedIOException("cannot read an in-memory JSON tree", e);
         }
     }
 

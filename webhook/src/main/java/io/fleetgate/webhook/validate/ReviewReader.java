@@ -73,7 +73,7 @@ final class ReviewReader {
         try (JsonParser json = MAPPER.treeAsTokens(review)) {
             return readReview(json, new RequestFields(validated, _ -> true, MAPPER));
         } catch (IOException e) {
-            throw new UncheckedIOException("a tree in memory cannot be read", e);
+            throw new UncheckedIOException("cannot read an in-memory JSON tree", e);
         }
     }
 
@@ -82,9 +82,9 @@ final class ReviewReader {
             return readReview(json, request);
         } catch (StreamConstraintsException e) {
             throw json.currentTokenCount() > MAX_TOKENS
-                    ? ErrorCode.BODY_TOO_LARGE.refusal("a body may have up to " + MAX_TOKENS + " JSON tokens")
-                    : ErrorCode.NESTED_TOO_DEEP.refusal("a body may be nested up to " + MAX_NESTING
-                            + " levels, and its numbers and field names must not be excessively long");
+                    ? ErrorCode.BODY_TOO_LARGE.refusal("the body exceeds the limit of " + MAX_TOKENS + " JSON tokens")
+                    : ErrorCode.NESTED_TOO_DEEP.refusal("the body is nested deeper than " + MAX_NESTING
+                            + " levels, or has a number or field name that is too long");
         }
     }
 
@@ -109,7 +109,8 @@ final class ReviewReader {
         }
         if (json.nextToken() != null) {
             throw ErrorCode.MALFORMED_BODY.refusal(
-                    "something follows the AdmissionReview" + at(json.currentLocation()));
+                    "the body has more data after the AdmissionReview; send one review in each request"
+                            + at(json.currentLocation()));
         }
         if (!apiVersion.equals(API_VERSION) || !kind.equals(KIND)) {
             throw ErrorCode.MALFORMED_REVIEW.refusal(

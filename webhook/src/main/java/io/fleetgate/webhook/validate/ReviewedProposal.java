@@ -23,9 +23,9 @@ public final class ReviewedProposal {
     public static Proposal read(Document review, KindCatalog kinds) {
         AdmissionRequest request = READER.read(review.json());
         if (!request.concernsObject()) {
-            throw ErrorCode.MALFORMED_REVIEW.refusal("the request is about "
+            throw ErrorCode.MALFORMED_REVIEW.refusal("the AdmissionReview is for "
                     + (request.subResource().isEmpty() ? "a connection" : "the subresource " + request.subResource())
-                    + " and proposes nothing for the object; leave it out");
+                    + ", which a dry-run cannot plan; remove this review");
         }
         Kind<?> kind = kinds.find(request.groupKind())
                 .filter(known -> known.version().equals(request.version()))
@@ -53,7 +53,7 @@ public final class ReviewedProposal {
     private static void requireIdentity(Kind<?> kind, ObjectKey key) {
         if (key.name().isEmpty() || (kind.isKnown() && key.namespace().isEmpty())) {
             throw ErrorCode.MALFORMED_REVIEW.refusal(
-                    "request.name or request.namespace is missing, and the object's metadata does not have it either");
+                    "the object has no name or no namespace; set request.name and request.namespace, or set both in its metadata");
         }
     }
 }

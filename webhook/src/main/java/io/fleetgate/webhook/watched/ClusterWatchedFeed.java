@@ -95,7 +95,7 @@ public final class ClusterWatchedFeed extends WatchedFeed implements StoreListen
 
     @Override
     public List<String> missing() {
-        return started.getCount() > 0 ? List.of("watched resources: being read") : List.of();
+        return started.getCount() > 0 ? List.of("watched resources: not synced yet") : List.of();
     }
 
     @Override

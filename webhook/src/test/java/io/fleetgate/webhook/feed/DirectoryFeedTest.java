@@ -156,7 +156,7 @@ class DirectoryFeedTest {
 
         assertThatThrownBy(() -> DirectoryFeed.read(file))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("it is a file");
+                .hasMessageContaining("the path is a file");
     }
 
     @Test
@@ -204,7 +204,7 @@ class DirectoryFeedTest {
         assertThat(warnings(feed))
                 .singleElement()
                 .asString()
-                .endsWith("a.yaml:1: Registry sites/old is not loaded: it is being deleted, and no finalizer holds it");
+                .endsWith("a.yaml:1: Registry sites/old is not loaded: it has a deletionTimestamp and no finalizer");
     }
 
     @Test

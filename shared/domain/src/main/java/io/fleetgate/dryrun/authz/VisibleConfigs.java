@@ -71,8 +71,8 @@ record VisibleConfigs(WatchedConfigs whole, CallerPermissions permissions) {
 
     private Stream<ForbiddenException> missingPermissions(Watch watch) {
         if (watch.needsNamespaces() && !permissions.mayList(TenancyKinds.NAMESPACE, CallerPermissions.CLUSTER_WIDE)) {
-            return Stream.of(
-                    new ForbiddenException("namespaces, by which the config selects,", CallerPermissions.CLUSTER_WIDE));
+            return Stream.of(new ForbiddenException(
+                    "namespaces, which the config's namespace selector needs,", CallerPermissions.CLUSTER_WIDE));
         }
         return watch.namespaces().orElse(Set.of(CallerPermissions.CLUSTER_WIDE)).stream()
                 .filter(namespace -> !permissions.mayList(watch.resource(), namespace))

@@ -79,7 +79,7 @@ public record VisiblePlanner(
         }
         return shown(byPermission.getOrDefault(true, List.of()), scope, proposals.getFirst())
                 .with(misspelt)
-                .withNotes(UnknownKinds.note(unread, "you cannot list the kind, and no config watches it"));
+                .withNotes(UnknownKinds.note(unread, "you may not list the kind, and no config watches it"));
     }
 
     /** A proposed CRD may map a kind to another resource. The caller then needs permission for both. */

@@ -47,7 +47,7 @@ record Blockers(ObjectKey target, List<ConditionState> before, List<ConditionSta
 
     private PlanProblem warning(ConditionState condition) {
         return warning(condition.type() + " will be False, " + condition.reason() + ": " + condition.message()
-                + "; nothing new reaches the target");
+                + "; the target receives no updates");
     }
 
     private static List<ConditionState> blocking(DesiredState desiredState, ObjectKey target) {

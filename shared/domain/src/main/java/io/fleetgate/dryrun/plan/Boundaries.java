@@ -75,9 +75,9 @@ record Boundaries(TenantPlanner planner, Snapshot base, ChangeSet changes) {
         return Problem.warning(
                 "",
                 Reason.RENDERING_BLOCKED,
-                "is not handed over, so nothing is rendered for the targets in it",
+                "is not handed over to a tenant, so no charts are rendered for its targets",
                 planner.policy().protects(namespace)
-                        ? "move them to a namespace that has a tenant, because this one is protected and cannot have one"
+                        ? "move the targets to a namespace that has a tenant; this namespace is protected and cannot have one"
                         : "create an OpenBaoTenant for it");
     }
 

@@ -56,7 +56,7 @@ final class BuiltInDefaults {
                         problem.path(),
                         problem.reason(),
                         problem.message(),
-                        "a plan does not fill in all of Kubernetes' defaults, so write the field in the document if the API server sets it; otherwise "
+                        "if the API server defaults this field, set it in the document, because a plan does not apply every Kubernetes default; otherwise "
                                 + problem.fix(),
                         problem.approve(),
                         problem.rule())

@@ -73,7 +73,7 @@ final class TargetPlanner {
         }
         boolean isListed = isLive && plan.change() != TargetChange.UNCHANGED;
         warnings.addAll(isListed ? blockers.all() : blockers.introduced());
-        failures.forEach(failure -> warnings.add(blockers.warning(failure + "; nothing new reaches the target")));
+        failures.forEach(failure -> warnings.add(blockers.warning(failure + "; the target receives no updates")));
         if (isListed) {
             for (Candidate release : next.accepted()) {
                 blockersAfter

@@ -27,7 +27,7 @@ final class BindingOutcomeText {
         String origin = outcome.binding()
                 .owner()
                 .map(profile -> "of Profile " + profile)
-                .orElse("made by hand");
+                .orElse("created manually");
         return outcome.binding().key() + ", " + origin
                 + (outcome.binding() instanceof EffectiveBinding.Kept ? "" : ", to be created");
     }

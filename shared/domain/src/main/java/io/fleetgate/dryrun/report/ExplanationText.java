@@ -53,8 +53,10 @@ public final class ExplanationText {
                         + each.cause().reason() + ": " + each.cause().message()));
         resolution
                 .absent()
-                .forEach(uniqueName -> lines.add("  ! " + PrintableText.plain(uniqueName)
-                        + "  nothing is deployed for it: the first candidate is excluded, and there is no fallback"));
+                .forEach(
+                        uniqueName -> lines.add(
+                                "  ! " + PrintableText.plain(uniqueName)
+                                        + "  no release is deployed for this unique name: the first candidate is excluded, and there is no fallback"));
     }
 
     private void explain(TargetResolution resolution, BindingOutcome outcome, int place) {

@@ -57,7 +57,7 @@ final class Markdown {
             String block = blocks.next().stream().map(PrintableText::onOneLine).collect(Collectors.joining("\n"));
             String fence = "``" + ticks(block);
             if (!add("\n" + fence + language + "\n" + block + "\n" + fence + "\n", MAX_LENGTH)) {
-                text.append("\n… the rest is too long for a comment; the text form has it.\n");
+                text.append("\n… the rest is too long for a comment; use the text format to see it.\n");
                 return;
             }
         }

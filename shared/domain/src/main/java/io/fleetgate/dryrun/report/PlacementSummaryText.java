@@ -55,7 +55,7 @@ public final class PlacementSummaryText {
         summary.rejected().stream().limit(limit).forEach(placement -> placement("x ", placement));
         more(summary.rejected());
         for (ObjectKey target : summary.waiting().stream().limit(limit).toList()) {
-            lines.add("  ~ " + target + "  waiting: another binding has the name that this one needs");
+            lines.add("  ~ " + target + "  waiting: another ReleaseBinding already has the generated name");
         }
         more(summary.waiting());
         List<Map.Entry<ObjectKey, Selection.Skipped>> skipped = summary.skippedInOrder();

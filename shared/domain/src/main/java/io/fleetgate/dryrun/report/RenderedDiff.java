@@ -57,7 +57,8 @@ final class RenderedDiff {
             return List.of(
                     "--- a/" + file,
                     "+++ b/" + file,
-                    "… " + before.get().size() + " lines became " + after.get().size() + ", too many to compare");
+                    "… " + before.get().size() + " lines before and "
+                            + after.get().size() + " after, too many to compare");
         }
         List<String> lines = UnifiedDiff.of(file, before, after, deadline);
         if (lines.size() <= MAX_LINES) {

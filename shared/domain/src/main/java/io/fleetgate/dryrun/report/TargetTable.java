@@ -71,7 +71,7 @@ final class TargetTable {
         waiting.delivery().forEach(change -> table.add(name, PAUSED, NOTHING, NOTHING, NOTHING, change.text()));
     }
 
-    /** Why a release that ran before is rejected now; empty if its binding is gone. */
+    /** Why a release that ran before is rejected now; empty if its binding is deleted. */
     static Optional<String> rejection(TargetResolution after, Candidate lost) {
         return after.rejection(lost.binding())
                 .or(() -> after.runnerUp(lost.uniqueName()))
@@ -90,8 +90,8 @@ final class TargetTable {
                 rejection(after, lost)
                         .orElse(
                                 lost.binding().name().isEmpty()
-                                        ? "its binding is gone"
-                                        : "binding " + lost.binding() + " is gone");
+                                        ? "its binding is deleted"
+                                        : "binding " + lost.binding() + " is deleted");
             case ReleaseChange.Gain(Candidate gained) -> after.rule(gained);
             case ReleaseChange.Switch each -> {
                 String remarks = ChangeDescription.of(each).remarks();

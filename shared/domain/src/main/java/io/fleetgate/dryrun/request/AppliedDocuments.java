@@ -174,7 +174,7 @@ final class AppliedDocuments {
                     Problem.warning(
                             "",
                             Reason.NOT_COMPUTED,
-                            "cannot read what the previous apply set, so the plan may keep or remove the wrong fields: "
+                            "cannot read which fields the previous apply set, so the plan may keep or remove the wrong fields: "
                                     + cause,
                             "try again")));
         }

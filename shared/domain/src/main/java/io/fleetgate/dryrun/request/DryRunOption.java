@@ -66,7 +66,7 @@ public enum DryRunOption {
             throw RefusedException.options(wireName + " is given more than once; give it once");
         }
         values.stream().filter(pattern.asMatchPredicate().negate()).findFirst().ifPresent(wrong -> {
-            throw RefusedException.options(wireName + " must be " + form + ", and is " + PrintableText.quoted(wrong));
+            throw RefusedException.options(wireName + " must be " + form + ", but is " + PrintableText.quoted(wrong));
         });
     }
 }

@@ -59,7 +59,7 @@ final class MissingNamespaces {
                                 "metadata.namespace",
                                 Reason.INVALID,
                                 subject + " is being deleted and accepts no new objects",
-                                "use another namespace, or create it again once it is gone"))
+                                "use another namespace, or create it again after the deletion has finished"))
                         : Optional.empty();
             case Lookup.Missing() ->
                 Optional.of(Problem.error(

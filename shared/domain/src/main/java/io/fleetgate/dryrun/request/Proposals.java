@@ -142,9 +142,9 @@ final class Proposals {
     private Optional<Kind<?>> watchedKind(String name, String marker) {
         Set<Kind<?>> called = watched.kindsCalled(name);
         if (called.size() > 1) {
-            throw RefusedException.options("delete=" + marker + " may mean "
+            throw RefusedException.options("delete=" + marker + " is ambiguous: the kind can be "
                     + called.stream().map(kind -> kind.groupKind().toString()).collect(Collectors.joining(" or "))
-                    + "; write one of these");
+                    + "; use one of these names");
         }
         return called.stream().findFirst();
     }
@@ -170,7 +170,7 @@ final class Proposals {
                                 OPERATION_PATH,
                                 Reason.INVALID,
                                 "must be delete or prune",
-                                "write one of them, or remove the annotation"));
+                                "use one of these values, or remove the annotation"));
         }
     }
 
@@ -180,7 +180,7 @@ final class Proposals {
         defaults += TreeSize.of(stored) - TreeSize.of(document.json());
         if (defaults > limits.bytes()) {
             throw RefusedException.documents(
-                    place(document) + ": with their defaults the documents are too large; send fewer at a time");
+                    place(document) + ": the documents are too large after defaulting; send fewer documents");
         }
         return stored;
     }
@@ -219,8 +219,9 @@ final class Proposals {
     private Optional<Problem> checkSize(FleetObject<?> object, Document document) {
         printed += PrintedSize.of(object.document());
         if (printed > PRINTED_PER_BYTE * limits.bytes()) {
-            throw RefusedException.documents(place(document) + ": written out as YAML, the documents have more than "
-                    + PRINTED_PER_BYTE * limits.bytes() + " bytes; send fewer lines at a time");
+            throw RefusedException.documents(
+                    place(document) + ": written out as YAML, the documents exceed the limit of "
+                            + PRINTED_PER_BYTE * limits.bytes() + " bytes; send fewer or smaller documents");
         }
         return SolarKinds.ALL.contains(object.kind())
                 ? overlongNames(object.document())

@@ -72,7 +72,8 @@ public final class SuggestedFixes {
         }
         String because = loser.priority() == Integer.MAX_VALUE
                 ? "its priority is already the maximum"
-                : "no priority is enough: with " + Integer.MAX_VALUE + ", " + ruleWithTheHighestPriority(loser);
+                : "raising its priority cannot help: at " + Integer.MAX_VALUE + ", "
+                        + ruleWithTheHighestPriority(loser);
         return fixes.isEmpty() ? because + "; no fix was found" : because;
     }
 

@@ -34,7 +34,7 @@ class PlanTextTest {
                 FLEET + binding("ns/b", "{name: t}", "r"), List.of(Fleet.delete(SolarKinds.RELEASE_BINDING, "ns/b")));
 
         assertThat(text.getFirst()).isEqualTo("changed: 0 targets gain, 0 switch, 1 loses");
-        assertThat(text).contains("ns/t    lose    k            ns/r cv  -      binding ns/b is gone");
+        assertThat(text).contains("ns/t    lose    k            ns/r cv  -      binding ns/b is deleted");
     }
 
     @Test

@@ -105,7 +105,7 @@ class TenantReportTest {
         assertThat(plan(Tenants.MULTI, SHOP, Fleet.apply(target("default/edge", "")))
                         .problems()
                         .toString())
-                .contains("move them to a namespace that has a tenant")
+                .contains("move the targets to a namespace that has a tenant")
                 .doesNotContain("create an OpenBaoTenant");
     }
 

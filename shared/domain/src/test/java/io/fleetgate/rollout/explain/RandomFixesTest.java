@@ -166,7 +166,7 @@ class RandomFixesTest {
     @Test
     void aNoteThatNoPriorityIsEnoughIsTrue() {
         List<Case> notes = CASES.stream()
-                .filter(found -> found.suggestion().note().startsWith("no priority is enough"))
+                .filter(found -> found.suggestion().note().startsWith("raising its priority cannot help"))
                 .toList();
 
         assertThat(notes)

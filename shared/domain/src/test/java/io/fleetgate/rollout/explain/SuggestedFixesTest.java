@@ -61,7 +61,7 @@ class SuggestedFixesTest {
                         "delete ReleaseBinding ns/winner");
         assertThat(suggestion(fleet, "ns/z-loser").note())
                 .isEqualTo(
-                        "no priority is enough: with 2147483647, both have priority 2147483647 for unique name k; the binding name ns/winner sorts before ns/z-loser");
+                        "raising its priority cannot help: at 2147483647, both have priority 2147483647 for unique name k; the binding name ns/winner sorts before ns/z-loser");
     }
 
     @Test
