@@ -2,13 +2,16 @@
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: help demo serve playground test crash-points gotest fuzz e2e plan-accuracy preview-deed rotation-soak bench bench-push bench-plan crds manifests image dist version release install format lint verify clean jdk go
+.PHONY: help demo serve playground test crash-points gotest fuzz e2e e2e-tools plan-accuracy preview-deed rotation-soak bench bench-push bench-plan crds manifests image dist version release install format lint verify clean jdk go
 
 export JAVA_HOME := $(shell deploy/launcher/find-jdk javac 2>/dev/null)
 # A build is too short for the optimizing compiler, which would take a core away from it.
 MAVEN_OPTS ?= --sun-misc-unsafe-memory-access=allow -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
 export MAVEN_OPTS
-MVN := mvn -B -ntp
+MVN := mvn -B -ntp $(MAVEN_FLAGS)
+WRITE_CLASSPATH := dependency:build-classpath -Dmdep.outputFile=target/test.classpath
+IMAGE := deploy/image/target/fleetgate.tar
+TESTS := all
 # Some shells export NAME, so only the command line sets it.
 NAME :=
 COMMIT := $(shell deploy/commit)
@@ -48,16 +51,24 @@ fuzz: jdk ## Fuzz templates, YAML and value escaping for SECONDS each
 	test/fuzz/run $(SECONDS)
 
 e2e: ORDER = name
-e2e: go image ## Against a real kube-apiserver, built from source on first use; ONLY=CLASS runs one class, ORDER=reverse reverses the classes (needs Go)
+e2e: e2e-tools $(IMAGE) ## Against a real kube-apiserver; ONLY=CLASS runs one class, TESTS=sample those of CI, ORDER=reverse reverses them (needs Go)
+	$(MVN) verify $(WRITE_CLASSPATH) -Pe2e -pl test/e2e -am -DskipUnitTests -Dfleetgate.e2e.order=$(ORDER) \
+	  $(if $(filter sample,$(TESTS)),'-De2e.suites=**/run/Sample?*') \
+	  $(if $(ONLY),-Dit.test=$(ONLY) -Dtest.forks=1 -Dfailsafe.failIfNoSpecifiedTests=false)
+
+# A test builds what it misses, but two JVMs must not do that at the same time.
+e2e-tools: go jdk
 	test/e2e/controlplane/build >/dev/null
-	test/e2e/controlplane/fetch-oldest >/dev/null
 	test/e2e/helm/build >/dev/null
 	test/e2e/debian/unpack haproxy usr/sbin/haproxy >/dev/null
 	test/e2e/debian/unpack prometheus usr/bin/promtool >/dev/null
 	test/e2e/debian/unpack docker-registry usr/bin/docker-registry >/dev/null
 	test/e2e/flux/fetch >/dev/null
 	test/e2e/baseline/build >/dev/null
-	$(MVN) verify -Pe2e -pl test/e2e -am -DskipUnitTests -Dfleetgate.e2e.order=$(ORDER) $(if $(ONLY),-Dit.test=$(ONLY) -Dtest.forks=1 -Dfailsafe.failIfNoSpecifiedTests=false)
+ifeq ($(TESTS)$(ONLY),all)
+	test/e2e/controlplane/fetch-oldest >/dev/null
+	test/e2e/baseline/build 0.1.0 >/dev/null
+endif
 
 plan-accuracy: COUNT ?= 200
 plan-accuracy: SEED ?= 1
@@ -92,6 +103,9 @@ manifests: crds ## Generate the chart's roles and rules from the code, and deplo
 image: dist ## Build the container image into deploy/image/target, without a container engine
 	deploy/image/build
 
+$(IMAGE): dist/.built
+	deploy/image/build
+
 dist: dist/.built ## Build dist/bin and dist/lib
 
 version: VERSION :=
@@ -120,7 +134,7 @@ dist/.built: $(shell find pom.xml shared certs webhook operator cli deploy docs/
 
 test/e2e/target/test.classpath: dist/.built test/e2e/pom.xml $(shell find test/e2e/src -type f)
 	@echo "compiling the e2e module ..." >&2
-	@$(MVN) -q package dependency:build-classpath -DskipTests -pl test/e2e -am -Dmdep.outputFile=target/test.classpath
+	@$(MVN) -q package $(WRITE_CLASSPATH) -DskipTests -pl test/e2e -am
 	@touch $@
 
 format: jdk ## Format all Java code
@@ -135,8 +149,8 @@ lint: jdk ## Check Java code with Spotless, Error Prone and NullAway, and script
 	git grep -lE '^#!.*\b(ba)?sh$$' -- ':!*.md' ':!*.java' $(UNCHECKED_SCRIPTS:%=':!%') \
 	  | xargs "$$(test/e2e/debian/unpack shellcheck usr/bin/shellcheck)/shellcheck"
 
-verify: ## Exactly what CI runs
-	.ci/run
+verify: ## The stages of CI with whole suites instead of samples
+	.ci/run all
 
 clean: jdk ## Remove everything that was built
 	$(MVN) -q clean

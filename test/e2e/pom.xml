@@ -11,6 +11,10 @@
   <artifactId>fleetgate-e2e</artifactId>
   <name>Fleetgate e2e</name>
 
+  <properties>
+    <e2e.suites>**/*Suite.java</e2e.suites>
+  </properties>
+
   <dependencies>
     <!-- The tests run these two as processes of their own and import none of their classes; they are built first. -->
     <dependency>
@@ -211,8 +215,12 @@
                 <FLEETGATE_JAVA_FLAGS>-XX:TieredStopAtLevel=1</FLEETGATE_JAVA_FLAGS>
               </environmentVariables>
               <includes>
-                <include>**/*Suite.java</include>
+                <include>${e2e.suites}</include>
               </includes>
+              <excludes>
+                <!-- The default excludes nested classes, such as the suites of Sample. -->
+                <exclude/>
+              </excludes>
             </configuration>
             <executions>
               <execution>

@@ -1,4 +1,4 @@
-# What a user of the last release wrote, for each feature. $REGISTRY is the test's registry.
+# What a user of 0.1.0 or later wrote, for each feature. $REGISTRY is the test's registry.
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoTenant
 metadata: {name: shop, namespace: fleetgate-system}

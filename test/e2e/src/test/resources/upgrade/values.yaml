@@ -1,4 +1,4 @@
-# Values of the last release's chart, none of them at its default.
+# Values that every released chart has, none of them at its default.
 image: {repository: registry.example/fleetgate, pullPolicy: Always}
 certificates: {key: rsa}
 webhook:

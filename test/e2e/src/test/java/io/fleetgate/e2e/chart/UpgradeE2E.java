@@ -15,6 +15,8 @@ import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.e2e.process.Programs;
 import io.fleetgate.e2e.registry.Authentication;
 import io.fleetgate.e2e.registry.LocalRegistry;
+import io.fleetgate.e2e.registry.RegistryRequest;
+import io.fleetgate.e2e.run.Sample;
 import io.fleetgate.operator.applying.Person;
 import io.fleetgate.operator.applying.TestedConfig;
 import io.fleetgate.operator.provisioning.Site;
@@ -26,18 +28,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** An upgrade from the last release, over what that release stored. */
+/** An upgrade from each release, over what that release stored. */
 class UpgradeE2E {
-    private static final Path FILES = Path.of("src/test/resources/upgrade").toAbsolutePath();
-    private static final String FLEET = "apis/solar.opendefense.cloud/v1alpha1/namespaces/shop/";
+    static final Path FILES = Path.of("src/test/resources/upgrade").toAbsolutePath();
+    static final String FLEET = "apis/solar.opendefense.cloud/v1alpha1/namespaces/shop/";
     private static final String ACCOUNTS = "system:serviceaccount:fleetgate-system:";
     private static final String KEPT =
             "{apiVersion: v1, kind: ConfigMap, metadata: {name: kept, namespace: $NS}, data: {%s} }";
@@ -64,7 +67,6 @@ class UpgradeE2E {
 
     @BeforeEach
     void startControlPlane() throws IOException, InterruptedException {
-        released = Programs.builtBy(Path.of("baseline", "build")).folder();
         release = new Release(Helm.SERVER_SIDE_APPLY, "fleetgate-system");
         controlPlane = release.controlPlane();
         registry = LocalRegistry.http(controlPlane.logs(), new Authentication.Anonymous());
@@ -75,14 +77,61 @@ class UpgradeE2E {
     }
 
     @Test
-    void whatTheLastReleaseStoredKeepsItsIdentityAndKeepsWorking(@TempDir Path folder)
-            throws IOException, InterruptedException {
-        installTheLastRelease();
+    void anUpgradeFromTheLastReleasePushesNoChartAgain() throws IOException, InterruptedException {
+        install("0.2.0");
         storeObjectsOfEachFeature();
-        Path bundle = folder.resolve("released.json");
+        PushedRollout rollout = new PushedRollout(release, registry);
+        rollout.editAVersionWhileATargetIsPaused();
+        awaitQuiet();
+        Map<String, String> digests = rollout.digests();
+        List<RegistryRequest> writes = rollout.registryWrites();
+        Set<String> bootstraps = Set.copyOf(registry.tags("shop/bootstrap-edge"));
+        List<String> frozen = registry.tags("shop/bootstrap-frozen");
+
+        assertAnUpgradeKeepsWhatIsStored();
+
+        assertThat(rollout.digests()).isEqualTo(digests);
+        assertThat(rollout.registryWrites()).isEqualTo(writes);
+        assertTheNewProgramsChangeWhatTheOldOnesStored();
+        Poll.untilAsserted(() -> assertThat(registry.tags("shop/bootstrap-edge"))
+                .containsAll(bootstraps)
+                .hasSize(bootstraps.size() + 1));
+        assertThat(registry.tags("shop/bootstrap-frozen")).containsExactlyInAnyOrderElementsOf(frozen);
+    }
+
+    @Test
+    @Tag(Sample.EXCLUDED)
+    void whatTheFirstReleaseStoredKeepsItsIdentityAndKeepsWorking() throws IOException, InterruptedException {
+        controlPlane.apply(Files.readString(FILES.resolve("profile-finalizers.yaml")));
+        install("0.1.0");
+        storeObjectsOfEachFeature();
+        release.await(() -> {
+            shop.person().get(FLEET + "rendertasks").path("items").forEach(this::reportPushed);
+            return shop.person().get(FLEET + "renderartifacts").path("items").size() == 2;
+        });
+        awaitQuiet();
+        controlPlane.kubectl("delete", "clusterrolebinding/profile-finalizers").output();
+
+        assertAnUpgradeKeepsWhatIsStored();
+
+        assertTheNewProgramsChangeWhatTheOldOnesStored();
+        Poll.untilAsserted(
+                () -> assertThat(registry.tags("shop/bootstrap-edge")).containsExactly("v0.0.1"));
+    }
+
+    private void assertAnUpgradeKeepsWhatIsStored() throws IOException, InterruptedException {
+        Path bundle = controlPlane.logs().resolve("released.json");
         release.shell(released.resolve("dist/bin/fleetgate") + " bundle >" + bundle)
                 .output();
         Map<String, JsonNode> stored = storedObjects();
+        assertThat(stored.keySet())
+                .contains(
+                        "ConfigMap/edge-inventory-0",
+                        "ConfigMap/kept",
+                        "OpenBaoTenant/shop",
+                        "Secret/fleetgate-webhook-tls")
+                .extracting(name -> name.split("/")[0])
+                .contains("ReleaseBinding", "RenderTask", "RenderBinding", "RenderArtifact", "ResourceQuota", "Role");
         JsonNode caBundle = caBundle();
         long position = controlPlane.auditLog().length();
 
@@ -96,10 +145,10 @@ class UpgradeE2E {
                 .allMatch(entry -> entry.resource().equals("pods"));
         assertTheOldBundlePlansAsANewOne(bundle);
         assertARestartWritesOnlyLeasesAndTheEpoch();
-        assertTheNewProgramsChangeWhatTheOldOnesStored();
     }
 
-    private void installTheLastRelease() throws IOException, InterruptedException {
+    private void install(String version) throws IOException, InterruptedException {
+        released = Programs.builtBy(Path.of("baseline", "build"), version).folder();
         controlPlane.apply(Files.readString(FILES.resolve("prerequisites.yaml")));
         release.helm("install fleetgate " + released.resolve("deploy/chart") + values)
                 .output();
@@ -112,24 +161,9 @@ class UpgradeE2E {
         controlPlane.apply(Files.readString(FILES.resolve("objects.yaml")).replace("$REGISTRY", registry.host()));
         shop.awaitPieces(BoundaryObject.values());
         config.apply(KEPT.formatted("a: one, b: two"), PRUNED);
-        release.await(() -> {
-            shop.person().get(FLEET + "rendertasks").path("items").forEach(this::reportPushed);
-            return shop.person().get(FLEET + "renderartifacts").path("items").size() == 2;
-        });
-        awaitQuiet();
-        controlPlane.kubectl("delete", "clusterrolebinding/profile-finalizers").output();
-
-        assertThat(storedObjects().keySet())
-                .contains(
-                        "ConfigMap/edge-inventory-0",
-                        "ConfigMap/kept",
-                        "OpenBaoTenant/shop",
-                        "Secret/fleetgate-webhook-tls")
-                .extracting(name -> name.split("/")[0])
-                .contains("ReleaseBinding", "RenderTask", "RenderBinding", "RenderArtifact", "ResourceQuota", "Role");
     }
 
-    /** The last release has no renderer. */
+    /** 0.1.0 has no renderer. */
     private void reportPushed(JsonNode task) {
         JsonNode spec = task.path("spec");
         shop.person().patch(FLEET + "rendertasks/" + task.at("/metadata/name").asText() + "/status", """
@@ -196,8 +230,6 @@ class UpgradeE2E {
         assertThat(shop.person().get("configmaps/kept").path("data")).hasToString("{\"a\":\"three\"}");
         assertThat(shop.person().finds("configmaps/pruned")).isFalse();
         shop.await(BoundaryObject.QUOTA, "/spec/hard/pods", "\"20\"");
-        Poll.untilAsserted(
-                () -> assertThat(registry.tags("shop/bootstrap-edge")).containsExactly("v0.0.1"));
     }
 
     private void start(Image image) throws IOException, InterruptedException {

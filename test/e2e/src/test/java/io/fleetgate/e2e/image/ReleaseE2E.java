@@ -66,7 +66,7 @@ class ReleaseE2E {
     }
 
     @Test
-    void installedProgramsPrintTheirVersion() throws IOException, InterruptedException {
+    void installedProgramsPrintTheirVersionAndCommit() throws IOException, InterruptedException {
         String versions = shell("""
                 make --silent -C "$REPOSITORY" --old-file=dist/.built install PREFIX="$PWD/prefix"
                 for program in prefix/bin/*; do "$program" --version; done
@@ -75,6 +75,18 @@ class ReleaseE2E {
         assertThat(versions.lines().filter(line -> line.startsWith("fleetgate")))
                 .hasSize(3)
                 .allMatch(line -> line.matches("fleetgate(-operator|-webhook)? \\d+\\.\\d+\\.\\d+.*"));
+        assertThat(versions.lines().filter(line -> line.startsWith("commit")))
+                .hasSize(3)
+                .containsOnly(
+                        "commit " + shell("cat \"$REPOSITORY/dist/.built\"").strip());
+    }
+
+    @Test
+    void theFilesAreNamedAfterTheVersion() throws IOException, InterruptedException {
+        String version = shell("\"$REPOSITORY/deploy/version\"").strip();
+
+        assertThat(folder.resolve("fleetgate-" + version + ".tar.gz")).exists();
+        assertThat(folder.resolve("fleetgate-chart-" + version + ".tgz")).exists();
     }
 
     private static String shell(String script) throws IOException, InterruptedException {
