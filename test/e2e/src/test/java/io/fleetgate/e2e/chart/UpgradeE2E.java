@@ -9,6 +9,7 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.e2e.controlplane.Administrator;
 import io.fleetgate.e2e.controlplane.AuditEntry;
 import io.fleetgate.e2e.controlplane.ControlPlane;
+import io.fleetgate.e2e.fleet.Metrics;
 import io.fleetgate.e2e.image.Image;
 import io.fleetgate.e2e.installation.Deploy;
 import io.fleetgate.e2e.process.Poll;
@@ -24,11 +25,10 @@ import io.fleetgate.tenancy.boundary.BoundaryObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -49,7 +49,7 @@ class UpgradeE2E {
     /** The operator has finished when it has renewed its Lease this often without another write. */
     private static final int QUIET_RENEWALS = 4;
 
-    private final List<Pod> running = new ArrayList<>();
+    private final Map<String, Pod> running = new LinkedHashMap<>();
 
     @AutoClose
     private Release release;
@@ -85,18 +85,16 @@ class UpgradeE2E {
         awaitQuiet();
         Map<String, String> digests = rollout.digests();
         List<RegistryRequest> writes = rollout.registryWrites();
-        Set<String> bootstraps = Set.copyOf(registry.tags("shop/bootstrap-edge"));
-        List<String> frozen = registry.tags("shop/bootstrap-frozen");
 
         assertAnUpgradeKeepsWhatIsStored();
 
         assertThat(rollout.digests()).isEqualTo(digests);
         assertThat(rollout.registryWrites()).isEqualTo(writes);
         assertTheNewProgramsChangeWhatTheOldOnesStored();
-        Poll.untilAsserted(() -> assertThat(registry.tags("shop/bootstrap-edge"))
-                .containsAll(bootstraps)
-                .hasSize(bootstraps.size() + 1));
-        assertThat(registry.tags("shop/bootstrap-frozen")).containsExactlyInAnyOrderElementsOf(frozen);
+        Poll.untilAsserted(() -> assertThat(rollout.digests())
+                .as("the change adds a chart of app and a bootstrap of edge")
+                .containsAllEntriesOf(digests)
+                .hasSize(digests.size() + 2));
     }
 
     @Test
@@ -215,6 +213,7 @@ class UpgradeE2E {
         long position = controlPlane.auditLog().length();
 
         restart();
+        release.await(() -> writesFrom(position).stream().anyMatch(write -> write.name().equals("edge-inventory-0")));
         awaitQuiet();
 
         assertThat(writesFrom(position))
@@ -234,17 +233,19 @@ class UpgradeE2E {
 
     private void start(Image image) throws IOException, InterruptedException {
         for (String component : List.of("webhook", "operator", "provisioner")) {
-            running.add(release.start(component, image));
+            running.put(component, release.start(component, image));
         }
-        for (Pod pod : running) {
+        for (Pod pod : running.values()) {
             pod.awaitReady();
         }
     }
 
+    /** Returns when the new operator leads and has reconciled everything. It renews its Lease long before that. */
     private void restart() throws IOException, InterruptedException {
-        running.forEach(Pod::close);
-        running.clear();
+        running.values().forEach(Pod::close);
         start(release.image());
+        String scrape = "curl --silent --insecure " + running.get("operator").awaitReady() + "/metrics";
+        release.await(() -> Metrics.of(release.shell(scrape).output()).isQuiet());
     }
 
     private void awaitQuiet() throws IOException, InterruptedException {
