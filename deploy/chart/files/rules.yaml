@@ -40,7 +40,7 @@ registry-flavor:
   resources:
   - "registries"
   validations:
-  - message: "spec.flavor: must be set because spec.webhookPath is; name the registry's flavor, such as zot, or remove webhookPath"
+  - message: "spec.flavor: is required when spec.webhookPath is set; name the registry's flavor, such as zot, or remove webhookPath"
     expression: "request.kind.kind != 'Registry' || variables.now.?spec.webhookPath.orValue('') == '' || variables.now.?spec.flavor.orValue('') != '' || (oldObject != null && variables.now.?spec.flavor == variables.was.?spec.flavor && !(variables.was.?spec.webhookPath.orValue('') == '' || variables.was.?spec.flavor.orValue('') != ''))"
 registry-scan-interval:
   default: "enforce"
@@ -138,7 +138,7 @@ unique-name-format:
   resources:
   - "releases"
   validations:
-  - message: "spec.uniqueName: cannot be the name of an object on a target; use 1 to 63 of a-z, 0-9 and '-', beginning and ending with a letter or digit"
+  - message: "spec.uniqueName: is not a valid name for objects on targets; use 1 to 63 of a-z, 0-9 and '-', beginning and ending with a letter or digit"
     expression: "request.kind.kind != 'Release' || oldObject != null || variables.now.?spec.uniqueName.orValue('') == '' || variables.now.?spec.uniqueName.orValue('').matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')"
 valid-selector:
   default: "enforce"
@@ -151,27 +151,27 @@ valid-selector:
   - "releases"
   - "profiles"
   validations:
-  - message: "spec.antiAffinity.matchLabels: has what is not a label key; correct it"
+  - message: "spec.antiAffinity.matchLabels: has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchLabels.orValue({}).all(key, value, key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && string(key).indexOf('/') <= 253) || variables.now.?spec.antiAffinity.matchLabels == variables.was.?spec.antiAffinity.matchLabels"
-  - message: "spec.antiAffinity.matchLabels: has what is not a label value; correct it"
+  - message: "spec.antiAffinity.matchLabels: has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchLabels.orValue({}).all(key, value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$') || variables.was.?spec.antiAffinity.matchLabels[?key] == optional.of(value))"
-  - message: "spec.antiAffinity.matchExpressions: has what is not a label key; correct it"
+  - message: "spec.antiAffinity.matchExpressions: has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchExpressions.orValue([]).all(i, entry, entry.?key.orValue('').matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && string(entry.?key.orValue('')).indexOf('/') <= 253 || (variables.was.?spec.antiAffinity.matchExpressions[?i].hasValue() && variables.was.?spec.antiAffinity.matchExpressions[?i].?key == entry.?key))"
-  - message: "spec.antiAffinity.matchExpressions: has what is not a label value; correct it"
+  - message: "spec.antiAffinity.matchExpressions: has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchExpressions.orValue([]).all(i, entry, entry.?values.orValue([]).all(j, value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$') || variables.was.?spec.antiAffinity.matchExpressions[?i].?values[?j] == optional.of(value)))"
-  - message: "spec.antiAffinity.matchExpressions: has what is not a selector operator; use In, NotIn, Exists or DoesNotExist"
+  - message: "spec.antiAffinity.matchExpressions: has an invalid selector operator; use In, NotIn, Exists or DoesNotExist"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchExpressions.orValue([]).all(i, entry, entry.?operator.orValue('') in ['In', 'NotIn', 'Exists', 'DoesNotExist'] || (variables.was.?spec.antiAffinity.matchExpressions[?i].hasValue() && variables.was.?spec.antiAffinity.matchExpressions[?i].?operator == entry.?operator))"
   - message: "spec.antiAffinity.matchExpressions: In and NotIn need values, the other operators take none; correct the values or the operator"
     expression: "request.kind.kind != 'Release' || variables.now.?spec.antiAffinity.matchExpressions.orValue([]).all(i, entry, !(entry.?operator.orValue('') in (entry.?values.orValue([]).size() == 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'])) || (variables.was.?spec.antiAffinity.matchExpressions[?i].hasValue() && variables.was.?spec.antiAffinity.matchExpressions[?i].?operator == entry.?operator) && (variables.was.?spec.antiAffinity.matchExpressions[?i].hasValue() && variables.was.?spec.antiAffinity.matchExpressions[?i].?values == entry.?values))"
-  - message: "spec.targetSelector.matchLabels: has what is not a label key; correct it"
+  - message: "spec.targetSelector.matchLabels: has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchLabels.orValue({}).all(key, value, key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && string(key).indexOf('/') <= 253) || variables.now.?spec.targetSelector.matchLabels == variables.was.?spec.targetSelector.matchLabels"
-  - message: "spec.targetSelector.matchLabels: has what is not a label value; correct it"
+  - message: "spec.targetSelector.matchLabels: has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchLabels.orValue({}).all(key, value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$') || variables.was.?spec.targetSelector.matchLabels[?key] == optional.of(value))"
-  - message: "spec.targetSelector.matchExpressions: has what is not a label key; correct it"
+  - message: "spec.targetSelector.matchExpressions: has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchExpressions.orValue([]).all(i, entry, entry.?key.orValue('').matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && string(entry.?key.orValue('')).indexOf('/') <= 253 || (variables.was.?spec.targetSelector.matchExpressions[?i].hasValue() && variables.was.?spec.targetSelector.matchExpressions[?i].?key == entry.?key))"
-  - message: "spec.targetSelector.matchExpressions: has what is not a label value; correct it"
+  - message: "spec.targetSelector.matchExpressions: has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchExpressions.orValue([]).all(i, entry, entry.?values.orValue([]).all(j, value, value.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$') || variables.was.?spec.targetSelector.matchExpressions[?i].?values[?j] == optional.of(value)))"
-  - message: "spec.targetSelector.matchExpressions: has what is not a selector operator; use In, NotIn, Exists or DoesNotExist"
+  - message: "spec.targetSelector.matchExpressions: has an invalid selector operator; use In, NotIn, Exists or DoesNotExist"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchExpressions.orValue([]).all(i, entry, entry.?operator.orValue('') in ['In', 'NotIn', 'Exists', 'DoesNotExist'] || (variables.was.?spec.targetSelector.matchExpressions[?i].hasValue() && variables.was.?spec.targetSelector.matchExpressions[?i].?operator == entry.?operator))"
   - message: "spec.targetSelector.matchExpressions: In and NotIn need values, the other operators take none; correct the values or the operator"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchExpressions.orValue([]).all(i, entry, !(entry.?operator.orValue('') in (entry.?values.orValue([]).size() == 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'])) || (variables.was.?spec.targetSelector.matchExpressions[?i].hasValue() && variables.was.?spec.targetSelector.matchExpressions[?i].?operator == entry.?operator) && (variables.was.?spec.targetSelector.matchExpressions[?i].hasValue() && variables.was.?spec.targetSelector.matchExpressions[?i].?values == entry.?values))"
@@ -197,9 +197,9 @@ first-unique-name:
   resources:
   - "releases"
   validations:
-  - message: "spec.uniqueName: moves the identity on targets; use status.effectiveUniqueName to keep what is deployed"
+  - message: "spec.uniqueName: changes the effective unique name; use the value of status.effectiveUniqueName to keep the installed release"
     expression: "request.kind.kind != 'Release' || oldObject == null || variables.was.?spec.uniqueName.orValue('') != '' || variables.now.?spec.uniqueName.orValue('') == '' || variables.was.?status.effectiveUniqueName.orValue('') in ['', string(variables.now.?spec.uniqueName.orValue(''))]"
-  - message: "spec.uniqueName: cannot be the name of an object on a target; choose a DNS label"
+  - message: "spec.uniqueName: is not a valid name for objects on targets; choose a DNS label"
     expression: "request.kind.kind != 'Release' || oldObject == null || variables.was.?spec.uniqueName.orValue('') != '' || variables.now.?spec.uniqueName.orValue('') == '' || variables.now.?spec.uniqueName.orValue('').matches('^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$')"
 registry-hostname:
   default: "warn"
@@ -211,7 +211,7 @@ registry-hostname:
   resources:
   - "registries"
   validations:
-  - message: "spec.hostname: carries a user name or a password; write the host alone"
+  - message: "spec.hostname: contains a user name or a password; remove the credentials"
     expression: "request.kind.kind != 'Registry' || !variables.now.?spec.hostname.orValue('').contains('@') || (oldObject != null && variables.now.?spec.hostname == variables.was.?spec.hostname && !(!variables.was.?spec.hostname.orValue('').contains('@')))"
 unknown-fields:
   default: "warn"
@@ -242,15 +242,15 @@ no-effect:
   - "profiles"
   - "referencegrants"
   validations:
-  - message: "spec.releaseRef.name: names no release, so the Profile binds nothing; name the Release to roll out"
+  - message: "spec.releaseRef.name: is empty, so the Profile creates no bindings; name the Release to roll out"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.releaseRef.name.orValue('') != '' || (oldObject != null && variables.now.?spec.releaseRef.name == variables.was.?spec.releaseRef.name && !(variables.was.?spec.releaseRef.name.orValue('') != ''))"
   - message: "spec.from: is empty, so nothing is granted"
     expression: "request.kind.kind != 'ReferenceGrant' || variables.now.?spec.from.orValue([]).size() > 0 || (oldObject != null && variables.now.?spec.from == variables.was.?spec.from && !(variables.was.?spec.from.orValue([]).size() > 0))"
   - message: "spec.to: is empty, so nothing is granted"
     expression: "request.kind.kind != 'ReferenceGrant' || variables.now.?spec.to.orValue([]).size() > 0 || (oldObject != null && variables.now.?spec.to == variables.was.?spec.to && !(variables.was.?spec.to.orValue([]).size() > 0))"
-  - message: "spec.from: group and kind name nothing that refers or is referred to here; write them exactly, without wildcards"
+  - message: "spec.from: group and kind match no kind that a ReferenceGrant applies to; write them exactly, without wildcards"
     expression: "request.kind.kind != 'ReferenceGrant' || variables.now.?spec.from.orValue([]).all(i, entry, entry.?group.orValue('') == 'solar.opendefense.cloud' && entry.?kind.orValue('') in ['Component', 'ComponentVersion', 'Profile', 'ReferenceGrant', 'Registry', 'RegistryBinding', 'Release', 'ReleaseBinding', 'RenderArtifact', 'RenderBinding', 'RenderTask', 'Target'] || variables.was.?spec.from[?i] == optional.of(entry))"
-  - message: "spec.to: group and kind name nothing that refers or is referred to here; write them exactly, without wildcards"
+  - message: "spec.to: group and kind match no kind that a ReferenceGrant applies to; write them exactly, without wildcards"
     expression: "request.kind.kind != 'ReferenceGrant' || variables.now.?spec.to.orValue([]).all(i, entry, entry.?group.orValue('') == 'solar.opendefense.cloud' && entry.?kind.orValue('') in ['Component', 'ComponentVersion', 'Profile', 'ReferenceGrant', 'Registry', 'RegistryBinding', 'Release', 'ReleaseBinding', 'RenderArtifact', 'RenderBinding', 'RenderTask', 'Target'] || variables.was.?spec.to[?i] == optional.of(entry))"
 selects-everything:
   default: "warn"
@@ -262,7 +262,7 @@ selects-everything:
   resources:
   - "profiles"
   validations:
-  - message: "spec.targetSelector: selects every target in reach"
+  - message: "spec.targetSelector: selects every Target that the Profile can access"
     expression: "request.kind.kind != 'Profile' || variables.now.?spec.targetSelector.matchLabels.orValue({}).size() + variables.now.?spec.targetSelector.matchExpressions.orValue([]).size() > 0 || variables.now.?spec.targetVersions.orValue([]).size() > 0 || variables.now.?spec.rollout.hasValue() || (oldObject != null && variables.now.?spec.targetSelector == variables.was.?spec.targetSelector && !(variables.was.?spec.targetSelector.matchLabels.orValue({}).size() + variables.was.?spec.targetSelector.matchExpressions.orValue([]).size() > 0 || variables.was.?spec.targetVersions.orValue([]).size() > 0 || variables.was.?spec.rollout.hasValue()))"
 skipped-targets:
   default: "warn"

@@ -70,8 +70,8 @@ final class CertificateCheck {
 
     private void require(CertificateFile file) {
         if (!contents.containsKey(file)) {
-            problems.add(new CertificateProblem(
-                    file, "is missing", "add it to the set, or " + CertificateProblem.START_OVER));
+            problems.add(
+                    new CertificateProblem(file, "is missing", "add the file, or " + CertificateProblem.START_OVER));
         }
     }
 

@@ -36,7 +36,7 @@ final class ChainRules {
             if (subject.equals(issuer)) {
                 problems.add(new CertificateProblem(
                         CERTIFICATE,
-                        "holds " + CertificateText.certificate(issuer) + " twice",
+                        "contains " + CertificateText.certificate(issuer) + " twice",
                         "remove one of the two"));
             } else if (!Signatures.isSignedBy(subject, issuer)) {
                 problems.add(new CertificateProblem(
@@ -47,8 +47,8 @@ final class ChainRules {
             } else if (issuer.getBasicConstraints() < 0) {
                 problems.add(new CertificateProblem(
                         CERTIFICATE,
-                        "holds an issuer that is not a CA: " + CertificateText.certificate(issuer),
-                        "have the serving certificate issued by a CA"));
+                        "contains an issuer that is not a CA: " + CertificateText.certificate(issuer),
+                        "use a serving certificate that a CA issued"));
             }
         }
         return problems;
@@ -62,11 +62,11 @@ final class ChainRules {
                     : List.of(new CertificateProblem(
                             CERTIFICATE,
                             "does not cover " + String.join(", ", missing) + ", which clients use to reach this server",
-                            "have it issued with that as subject alternative name, or "
+                            "reissue it with the missing subject alternative names, or "
                                     + CertificateProblem.START_OVER));
         } catch (CertificateParsingException unreadable) {
             return List.of(new CertificateProblem(
-                    CERTIFICATE, "has subject alternative names that cannot be read", "have it issued again"));
+                    CERTIFICATE, "has subject alternative names that cannot be read", "reissue it"));
         }
     }
 
@@ -78,11 +78,11 @@ final class ChainRules {
                     ? List.of()
                     : List.of(new CertificateProblem(
                             CERTIFICATE,
-                            "is not for servers: its extended key usage lacks serverAuth",
-                            "have it issued with the extended key usage serverAuth"));
+                            "is not a server certificate: its extended key usage lacks serverAuth",
+                            "reissue it with the extended key usage serverAuth"));
         } catch (CertificateParsingException unreadable) {
-            return List.of(new CertificateProblem(
-                    CERTIFICATE, "has an extended key usage that cannot be read", "have it issued again"));
+            return List.of(
+                    new CertificateProblem(CERTIFICATE, "has an extended key usage that cannot be read", "reissue it"));
         }
     }
 }

@@ -38,7 +38,7 @@ final class TrustRules {
                 : List.of(new CertificateProblem(
                         CA_KEY,
                         "does not match ca.crt: it is not the key of any certificate in it",
-                        "put the CA's own key there, or remove it if another party runs the CA"));
+                        "put the CA's own key there, or remove the file if the CA is external"));
     }
 
     /** One valid CA is enough, because the bundle may still contain the old CA during a rotation. */

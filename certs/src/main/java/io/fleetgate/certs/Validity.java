@@ -24,11 +24,13 @@ final class Validity {
                 now.isBefore(notBefore)
                         ? new CertificateProblem(
                                 file,
-                                "is not valid yet: " + subject + " starts at " + notBefore + ", now it is " + now,
+                                "is not valid yet: " + subject + " is valid from " + notBefore
+                                        + ", and the current time is " + now,
                                 "correct the clock, or wait until then")
                         : new CertificateProblem(
                                 file,
-                                "is not valid any more: " + subject + " expired at " + notAfter + ", now it is " + now,
+                                "is no longer valid: " + subject + " expired at " + notAfter
+                                        + ", and the current time is " + now,
                                 "replace it with a renewed one, or " + CertificateProblem.START_OVER));
     }
 }

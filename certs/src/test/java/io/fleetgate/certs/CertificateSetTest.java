@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class CertificateSetTest {
     private static final SubjectAltNames WANTED = SubjectAltNames.of(List.of("hook.fleet.svc"));
-    private static final String START_OVER = "remove ca.key, ca.crt, tls.key and tls.crt to have a new set issued.";
+    private static final String START_OVER = "remove ca.key, ca.crt, tls.key and tls.crt to generate new ones.";
 
     private final CertificateFixture root = CertificateFixture.authority("root");
     private final CertificateFixture intermediate = CertificateFixture.authority("intermediate");
@@ -100,9 +100,9 @@ class CertificateSetTest {
 
         assertThat(sentences)
                 .containsExactly(
-                        "tls.crt is missing; add it to the set, or " + START_OVER,
-                        "tls.key is missing; add it to the set, or " + START_OVER,
-                        "ca.crt is missing; add it to the set, or " + START_OVER);
+                        "tls.crt is missing; add the file, or " + START_OVER,
+                        "tls.key is missing; add the file, or " + START_OVER,
+                        "ca.crt is missing; add the file, or " + START_OVER);
     }
 
     @Test
@@ -122,9 +122,9 @@ class CertificateSetTest {
         assertThat(sentences)
                 .extracting(sentence -> sentence.substring(0, 30))
                 .containsExactly(
-                        "tls.key holds a key in the for",
-                        "ca.crt holds no PEM block; wri",
-                        "tls.crt is not valid any more:",
+                        "tls.key contains a key in the ",
+                        "ca.crt contains no PEM block; ",
+                        "tls.crt is no longer valid: \"C",
                         "tls.crt does not cover hook.fl");
     }
 

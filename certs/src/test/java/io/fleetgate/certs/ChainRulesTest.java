@@ -45,22 +45,22 @@ class ChainRulesTest {
         CertificateFixture noCa = CertificateFixture.server("issuer").named("no CA");
 
         assertThat(problems(NOW, server.signedBy(noCa), noCa.selfSigned()))
-                .containsExactly("tls.crt holds an issuer that is not a CA: \"CN=no CA\";"
-                        + " have the serving certificate issued by a CA.");
+                .containsExactly("tls.crt contains an issuer that is not a CA: \"CN=no CA\";"
+                        + " use a serving certificate that a CA issued.");
     }
 
     @Test
     void noCertificateMayOccurTwice() {
         assertThat(problems(NOW, leaf, intermediate, root, root))
-                .containsExactly("tls.crt holds \"CN=root\" twice; remove one of the two.");
+                .containsExactly("tls.crt contains \"CN=root\" twice; remove one of the two.");
     }
 
     @Test
     void anExpiredCertificateIsNamedWithBothTimes() {
         assertThat(problems(NOW.plus(Duration.ofDays(101)), leaf, intermediate, root))
-                .containsExactly("tls.crt is not valid any more: \"CN=server\" expired at 2027-03-10T12:00:00Z, now it"
-                        + " is 2027-03-11T12:00:00Z; replace it with a renewed one, or remove ca.key, ca.crt, tls.key"
-                        + " and tls.crt to have a new set issued.");
+                .containsExactly(
+                        "tls.crt is no longer valid: \"CN=server\" expired at 2027-03-10T12:00:00Z, and the current time is 2027-03-11T12:00:00Z; replace it with a renewed one, or remove ca.key, ca.crt, tls.key"
+                                + " and tls.crt to generate new ones.");
     }
 
     @Test
@@ -70,14 +70,15 @@ class ChainRulesTest {
         assertThat(problems(NOW, leaf, old.signedBy(rootAuthority)))
                 .singleElement()
                 .asString()
-                .startsWith("tls.crt is not valid any more: \"CN=intermediate\"");
+                .startsWith("tls.crt is no longer valid: \"CN=intermediate\"");
     }
 
     @Test
     void aCertificateThatIsNotValidYetIsNamedWithBothTimes() {
         assertThat(problems(NOW.minus(Duration.ofDays(2)), leaf))
-                .containsExactly("tls.crt is not valid yet: \"CN=server\" starts at 2026-11-29T12:00:00Z, now it is"
-                        + " 2026-11-28T12:00:00Z; correct the clock, or wait until then.");
+                .containsExactly(
+                        "tls.crt is not valid yet: \"CN=server\" is valid from 2026-11-29T12:00:00Z, and the current time is"
+                                + " 2026-11-28T12:00:00Z; correct the clock, or wait until then.");
     }
 
     @Test
@@ -106,8 +107,8 @@ class ChainRulesTest {
                 .extracting(CertificateProblem::sentence)
                 .containsExactly(
                         "tls.crt does not cover other.fleet.svc, 10.0.0.7, which clients use to reach this server;"
-                                + " have it issued with that as subject alternative name, or remove ca.key, ca.crt, tls.key"
-                                + " and tls.crt to have a new set issued.");
+                                + " reissue it with the missing subject alternative names, or remove ca.key, ca.crt, tls.key"
+                                + " and tls.crt to generate new ones.");
     }
 
     @Test

@@ -29,7 +29,7 @@ class TrustRulesTest {
                 .extracting(CertificateProblem::sentence)
                 .containsExactly("tls.key does not match tls.crt: it is not the key of \"CN=server\"; use a matching"
                         + " key and certificate, or remove ca.key, ca.crt, tls.key and tls.crt"
-                        + " to have a new set issued.");
+                        + " to generate new ones.");
     }
 
     @Test
@@ -57,7 +57,7 @@ class TrustRulesTest {
         assertThat(TrustRules.authorityKey(List.of(root), authority.keys().getPrivate()))
                 .extracting(CertificateProblem::sentence)
                 .containsExactly("ca.key does not match ca.crt: it is not the key of any certificate in it;"
-                        + " put the CA's own key there, or remove it if another party runs the CA.");
+                        + " put the CA's own key there, or remove the file if the CA is external.");
     }
 
     @Test
@@ -68,7 +68,7 @@ class TrustRulesTest {
                 .extracting(CertificateProblem::sentence)
                 .containsExactly("ca.crt does not verify tls.crt: no CA in it signed the chain, which ends with the"
                         + " issuer \"CN=root\"; put the certificate of that issuer there, or remove ca.key, ca.crt,"
-                        + " tls.key and tls.crt to have a new set issued.");
+                        + " tls.key and tls.crt to generate new ones.");
     }
 
     @Test
@@ -78,8 +78,8 @@ class TrustRulesTest {
 
         assertThat(TrustRules.trusted(chain, List.of(expired), NOW))
                 .singleElement()
-                .satisfies(problem ->
-                        assertThat(problem.sentence()).startsWith("ca.crt is not valid any more: \"CN=root\""));
+                .satisfies(
+                        problem -> assertThat(problem.sentence()).startsWith("ca.crt is no longer valid: \"CN=root\""));
         assertThat(TrustRules.trusted(chain, List.of(expired, root), NOW)).isEmpty();
     }
 }

@@ -43,7 +43,7 @@ final class CommonOptions {
             names = "--namespace",
             paramLabel = "NAME",
             defaultValue = "default",
-            description = "The namespace of objects that are written without one. Default: default.")
+            description = "The namespace for objects that do not specify one. Default: default.")
     private String namespace = "default";
 
     @Option(
@@ -80,7 +80,7 @@ final class CommonOptions {
     /** @throws UsageException if the timeout is negative */
     RunDeadline deadline() {
         if (timeout < 0) {
-            throw new UsageException("--timeout=" + timeout + " must be a number of seconds, not below 0");
+            throw new UsageException("--timeout=" + timeout + " must be 0 or more seconds");
         }
         return RunDeadline.in(Duration.ofSeconds(timeout));
     }

@@ -26,7 +26,7 @@ final class ExplainCommand implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "[NAMESPACE/]NAME",
-            description = "The object. The namespace defaults to that of -n.")
+            description = "The object. The namespace defaults to the value of --namespace.")
     private String name = "";
 
     @Option(

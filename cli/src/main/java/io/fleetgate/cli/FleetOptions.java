@@ -45,7 +45,7 @@ final class FleetOptions {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "The namespace of objects that are written without one. Default: default.")
+            description = "The namespace for objects that do not specify one. Default: default.")
     private String namespace = "default";
 
     @Option(
@@ -75,8 +75,7 @@ final class FleetOptions {
     @Option(
             names = "--with",
             paramLabel = "DIR",
-            description =
-                    "Work offline: a directory, file or bundle with everything that the cluster holds. May be repeated.")
+            description = "Work offline: a directory, file or bundle with all objects of the cluster. May be repeated.")
     private List<Path> objects = new ArrayList<>();
 
     @Option(
@@ -117,7 +116,8 @@ final class FleetOptions {
             return remote(deadline);
         }
         if (hasServerOption || objects.contains(InputReader.STANDARD_INPUT)) {
-            throw new UsageException("--with names files and cannot be combined with - or with server options");
+            throw new UsageException(
+                    "--with cannot read standard input, and cannot be combined with --server, --token-file, --ca-file or --kubeconfig");
         }
         Optional<InputSet> files = objects.isEmpty()
                 ? Optional.empty()
@@ -147,7 +147,8 @@ final class FleetOptions {
             throw new UsageException("specify the fleet with --server=https://HOST[:PORT] or --with=DIR");
         }
         if (rules.isPresent() || !settings.given().isEmpty()) {
-            throw new UsageException("a server uses its own rules and settings; these options need --with");
+            throw new UsageException(
+                    "a server uses its own rules and settings; use --rules and the fleet settings only with --with");
         }
         Optional<HttpProxy> proxy = HttpProxy.forServer(URI.create(url), System.getenv());
         if (kubeconfig.isEmpty() || (caFile.isPresent() && tokenFile.isPresent())) {

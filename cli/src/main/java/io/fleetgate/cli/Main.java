@@ -66,7 +66,7 @@ public final class Main {
         }
         int code = commandLine.execute(arguments);
         return console.out().checkError() && code != ExitCode.DENIED.number()
-                ? fail(console, "the output could not be written to its end; do not use it", ExitCode.UNDECIDED)
+                ? fail(console, "writing the output failed, so it is incomplete; do not use it", ExitCode.UNDECIDED)
                 : code;
     }
 

@@ -117,7 +117,7 @@ final class PlanCommand implements Callable<Integer> {
             throw new UsageException(
                     base.isPresent()
                             ? "--base needs the files to compare it with; give -f or -k"
-                            : "nothing is proposed; give -f, -k or --delete");
+                            : "there is nothing to plan; give -f, -k or --delete");
         }
         DryRunOptions options = new DryRunOptions(Map.of(
                 DryRunOption.DELETE,

@@ -95,7 +95,7 @@ final class SubscribeCommand implements Callable<Integer> {
             }
         }
         if (kubeconfig.isPresent()) {
-            throw new UsageException("--with and --kubeconfig exclude each other; give one of them");
+            throw new UsageException("--with and --kubeconfig are mutually exclusive; give one of them");
         }
         InputSet stored = Arguments.stored(files, console.in(), "default");
         console.note(stored.notes());

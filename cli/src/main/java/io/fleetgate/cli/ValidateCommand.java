@@ -86,7 +86,7 @@ final class ValidateCommand implements Callable<Integer> {
         try (OutputStream file = Files.newOutputStream(junit)) {
             JunitReport.write(findings, reports, file);
         } catch (NoSuchFileException e) {
-            throw new UsageException("--junit=" + junit + " cannot be written: no such folder");
+            throw new UsageException("--junit=" + junit + " cannot be written: no such directory");
         } catch (IOException e) {
             throw new UsageException("--junit=" + junit + " cannot be written: " + e.getMessage());
         }

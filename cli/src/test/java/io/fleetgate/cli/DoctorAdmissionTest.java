@@ -55,7 +55,7 @@ class DoctorAdmissionTest {
         register("", "");
         assertThat(doctor()).contains("""
                 problem  authentication
-                    configs.fleetgate.io has no secret path, so admission renders no template
+                    configs.fleetgate.io has no secret path, so the webhook does not render templates
                 """);
 
         String secret = "f".repeat(32);

@@ -51,7 +51,7 @@ class DoctorRenderTasksTest {
         server.fail(TASKS + "?next", status);
 
         assertThat(doctor())
-                .contains("unknown  renderTasks\n    cannot list RenderTasks: the API server answered HTTP " + status);
+                .contains("unknown  renderTasks\n    cannot list RenderTasks: the API server returned HTTP " + status);
     }
 
     @Test

@@ -42,13 +42,13 @@ class DoctorTest {
 
     @Test
     void readyAndUnreadyPodsAreQueriedThroughTheApiServer() throws IOException {
-        pod("b", CertificateSet.issue(SubjectAltNames.loopback(), Instant.now()), "'Target: not read yet'");
+        pod("b", CertificateSet.issue(SubjectAltNames.loopback(), Instant.now()), "'Target: not synced yet'");
 
         assertThat(doctor())
                 .contains(
                         "has one ready endpoint",
                         "the caBundle of guard does not trust the certificate that Pod b serves",
-                        "Pod b is not ready: Target: not read yet",
+                        "Pod b is not ready: Target: not synced yet",
                         "ok       expiry")
                 .doesNotContain("Pod a");
     }

@@ -68,12 +68,12 @@ class ExitCodeTest {
         assertThat(run.out())
                 .contains("""
                 HAProxyTemplateConfig shop/plain
-                  not decided: not finished in time; raise --timeout
+                  not decided: timed out; raise --timeout
                 """)
                 .contains("HAProxyTemplateConfig shop/broken", "Configs: 0 accepted, 2 denied, 1 not decided");
         assertThat(Path.of(junit))
                 .content()
                 .contains("<testsuite name=\"shop/plain\" tests=\"2\" failures=\"0\" errors=\"1\" skipped=\"0\">")
-                .contains("<error type=\"notDecided\" message=\"not finished in time; raise --timeout\"/>");
+                .contains("<error type=\"notDecided\" message=\"timed out; raise --timeout\"/>");
     }
 }

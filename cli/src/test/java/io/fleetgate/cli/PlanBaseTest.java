@@ -74,7 +74,7 @@ class PlanBaseTest {
         CommandRun run = Orders.run("plan", "-f", repository.resolve("flete"), "--base", "main");
 
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("flete does not exist, neither now nor at main");
+        assertThat(run.err()).contains("flete does not exist in the working tree or at main");
     }
 
     @ParameterizedTest

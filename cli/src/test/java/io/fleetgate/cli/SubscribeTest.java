@@ -113,7 +113,7 @@ class SubscribeTest {
         server.put(API + "fleet/targets/edge", FOREIGN_TARGET);
         server.fail(API + "infra/referencegrants", 403);
 
-        assertFails(withCluster(), 3, "infra/referencegrants: the API server answered HTTP 403");
+        assertFails(withCluster(), 3, "infra/referencegrants: the API server returned HTTP 403");
     }
 
     @ParameterizedTest(name = "{0}")
@@ -121,7 +121,7 @@ class SubscribeTest {
             profile fleet/edge --with OBJECTS                 => cannot subscribe a profile; KIND must be target
             target edge --with OBJECTS                        => edge must be NAMESPACE/NAME
             target fleet/edge --with OBJECTS -n Flux          => --namespace=Flux is not a valid namespace name
-            target fleet/edge --with OBJECTS --kubeconfig=any => --with and --kubeconfig exclude each other
+            target fleet/edge --with OBJECTS --kubeconfig=any => --with and --kubeconfig are mutually exclusive
             """)
     void aBadArgumentIsNamed(String arguments, String message) {
         assertFails(CommandRun.line("subscribe " + arguments), 2, message);

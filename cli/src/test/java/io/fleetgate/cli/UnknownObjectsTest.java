@@ -28,8 +28,9 @@ class UnknownObjectsTest {
 
         assertThat(run.code()).isZero();
         assertThat(run.out())
-                .contains("warning: spec.watchedResources: nothing was rendered: reading "
-                        + "ingresses.networking.k8s.io/v1 failed: no objects are given; --with=DIR names them")
+                .contains(
+                        "warning: spec.watchedResources: nothing was rendered: reading "
+                                + "ingresses.networking.k8s.io/v1 failed: no cluster objects were given; pass them with --with=DIR")
                 .contains("✓ bad-hosts-are-refused");
     }
 

@@ -28,12 +28,12 @@ class UsageTest {
             render EDGE --with OBJECTS --entry=other       => --entry=other is not one of haproxy.cfg, hosts
             validate EDGE --haproxy-binary=/nowhere        => --haproxy-binary=/nowhere is not an executable file
             validate EDGE --namespace=a_b                  => --namespace=a_b is not a valid namespace name
-            validate EDGE --config-grants=shop             => --config-grants=shop names 'shop'; use CONFIG_NAMESPACE:GRANTED_NAMESPACE
+            validate EDGE --config-grants=shop             => --config-grants=shop has the invalid entry 'shop'; use CONFIG_NAMESPACE:GRANTED_NAMESPACE
             vallidate EDGE                                 => unknown subcommand vallidate; see fleetgate --help
             --verbose validate EDGE                        => unknown option --verbose; see fleetgate --help
             validate - --with -                            => standard input is named more than once; it can be read only once
             bench-render EDGE --iterations=0               => --iterations=0 must be at least 1
-            validate EDGE --timeout=-3                     => --timeout=-3 must be a number of seconds, not below 0
+            validate EDGE --timeout=-3                     => --timeout=-3 must be 0 or more seconds
             """)
     void aUsageErrorIsReported(String line, String message) {
         assertThat(CommandRun.line(line).err()).isEqualTo("fleetgate: " + message + "\n");
@@ -44,7 +44,7 @@ class UsageTest {
         assertThat(CommandRun.line("validate EDGE --trusted-namespaces=A --restrict-to-own-namespace=maybe")
                         .err())
                 .isEqualTo("""
-                        fleetgate: --trusted-namespaces=A names 'A', which is not a valid namespace name
+                        fleetgate: --trusted-namespaces=A contains 'A', which is not a valid namespace name
                         fleetgate: --restrict-to-own-namespace=maybe must be one of true, false
                         """);
     }
@@ -54,6 +54,6 @@ class UsageTest {
         CommandRun run = CommandRun.of("validate", CommandRun.PLAIN, "--junit=/nowhere/junit.xml");
 
         assertThat(run.out()).contains("Configs: 1 accepted");
-        assertThat(run.err()).isEqualTo("fleetgate: --junit=/nowhere/junit.xml cannot be written: no such folder\n");
+        assertThat(run.err()).isEqualTo("fleetgate: --junit=/nowhere/junit.xml cannot be written: no such directory\n");
     }
 }

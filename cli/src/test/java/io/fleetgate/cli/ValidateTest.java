@@ -19,12 +19,12 @@ class ValidateTest {
     void everyTestAndSkippedAssertionIsListed() {
         assertThat(CommandRun.of("validate", EDGE, "--with", OBJECTS).out()).isEqualTo("""
                 HAProxyTemplateConfig shop/edge
-                  %s:1:10: warning: spec.k8sResources: not all of what it renders was checked: no schema of ConfigMap of v1 is known
+                  %s:1:10: warning: spec.k8sResources: some rendered objects were not fully validated: no schema is available for ConfigMap in v1
                   ✓ bad-hosts-are-refused
                   - haproxy-likes-it
                     - haproxy_valid haproxy.cfg
-                        sections, quotes and names are right; no HAProxy is configured to check more
-                  warning: 1 assertion was not checked: haproxy_valid needs an HAProxy, and none is configured
+                        only sections, quotes and names were checked, because no HAProxy binary is configured
+                  warning: 1 assertion was not checked: haproxy_valid needs an HAProxy binary, and none is configured
                 Configs: 1 accepted, 0 denied, 0 not decided
                 Tests: 1 passed, 0 failed, 1 skipped, 0 not executed
                 """.formatted(EDGE));
@@ -48,7 +48,7 @@ class ValidateTest {
     @Test
     void everyErrorHasFileDocumentAndLine() {
         assertThat(CommandRun.of("validate", WRONG).out())
-                .contains("✗ listens", "it listens", "nothing matches listen <all>")
+                .contains("✗ listens", "it listens", "no match for listen <all>")
                 .contains(WRONG + ":2:")
                 .contains("error: spec.haproxyConfig.template: line 1");
     }
@@ -58,7 +58,7 @@ class ValidateTest {
         CommandRun run = CommandRun.of("validate", EDGE, "--with", OBJECTS, "--require-haproxy");
 
         assertThat(run.out())
-                .contains("✗ haproxy-likes-it", "no HAProxy is configured, and one is required")
+                .contains("✗ haproxy-likes-it", "an HAProxy binary is required, but none is configured")
                 .contains("Configs: 0 accepted, 1 denied, 0 not decided")
                 .contains("Tests: 1 passed, 1 failed, 0 skipped, 0 not executed");
     }
@@ -133,7 +133,7 @@ class ValidateTest {
 
         assertThat(Files.readString(junit))
                 .contains("<testsuite name=\"shop/wrong\" tests=\"2\" failures=\"1\" errors=\"0\" skipped=\"0\">")
-                .contains("it listens: nothing matches listen &lt;all&gt;")
+                .contains("it listens: no match for listen &lt;all&gt;")
                 .contains("<testcase classname=\"shop/edge\" name=\"haproxy-likes-it\"><skipped")
                 .contains("<testsuite name=\"shop/broken\" tests=\"1\" failures=\"1\" errors=\"0\" skipped=\"0\">");
     }

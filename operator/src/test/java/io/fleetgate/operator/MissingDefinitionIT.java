@@ -29,7 +29,7 @@ class MissingDefinitionIT {
                     "only the missing kind is reported",
                     () -> controllers.missing().size() == 1
                             && controllers.missing().getFirst().startsWith("ReferenceGrant: ")
-                            && controllers.missing().getFirst().contains("are the CRDs installed?"));
+                            && controllers.missing().getFirst().contains("check that the CRDs are installed"));
             assertThat(server.calls().writes()).isEmpty();
 
             server.install(SolarKinds.REFERENCE_GRANT);

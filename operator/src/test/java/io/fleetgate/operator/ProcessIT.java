@@ -92,7 +92,7 @@ class ProcessIT {
         assertThat(health.get(url + "/livez").statusCode()).isEqualTo(200);
         assertThat(health.get(url + "/readyz").statusCode()).isEqualTo(503);
         assertThat(health.get(url + "/readyz").body())
-                .contains("Profile: not read yet, the API server cannot be reached");
+                .contains("Profile: not synced yet, the API server cannot be reached");
     }
 
     @Test

@@ -91,7 +91,7 @@ class CertificateReloadIT {
     @ValueSource(
             strings = {
                 "does not match",
-                "is not valid any more",
+                "is no longer valid",
                 "is not valid yet",
                 "does not cover",
                 "does not verify",
@@ -104,7 +104,7 @@ class CertificateReloadIT {
         try (RunningWebhook webhook = mounted()) {
             switch (problem) {
                 case "does not match" -> put(new ServingCertificate(renewal.chain(), serving.key()));
-                case "is not valid any more" -> put(authority.issueServing(NAMES, now.minus(Duration.ofDays(400))));
+                case "is no longer valid" -> put(authority.issueServing(NAMES, now.minus(Duration.ofDays(400))));
                 case "is not valid yet" -> put(authority.issueServing(NAMES, now.plus(Duration.ofDays(1))));
                 case "does not cover" -> put(authority.issueServing(SubjectAltNames.loopback(), now));
                 case "does not verify" -> put(CertificateAuthority.issue(now).issueServing(NAMES, now));

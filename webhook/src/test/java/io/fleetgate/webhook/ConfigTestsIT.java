@@ -37,7 +37,7 @@ class ConfigTestsIT {
         JsonNode allowed = cluster.create(tested("global", "\"a\":" + test(PASSES)));
 
         assertThat(denied.at("/status/message").asText())
-                .isEqualTo("spec.validationTests: 1/2 tests failed; b, contains haproxy.cfg: nothing matches backend;"
+                .isEqualTo("spec.validationTests: 1/2 tests failed; b, contains haproxy.cfg: no match for backend;"
                         + " fix the template or the test");
         assertThat(allowed.path("allowed").asBoolean()).as(allowed.toString()).isTrue();
     }
@@ -51,7 +51,7 @@ class ConfigTestsIT {
         JsonNode worse = cluster.update(stored, tested("global", "\"b\":" + test(FAILS) + ",\"c\":" + test(FAILS)));
 
         assertThat(other.path("allowed").asBoolean()).as(other.toString()).isTrue();
-        assertThat(other.path("warnings").toString()).contains("as before, 1/1 tests failed");
+        assertThat(other.path("warnings").toString()).contains("with or without this change, 1/1 tests failed");
         assertThat(worse.path("allowed").asBoolean(true)).isFalse();
         assertThat(worse.at("/status/message").asText())
                 .contains("; c, contains")
@@ -74,7 +74,8 @@ class ConfigTestsIT {
 
         JsonNode answer = cluster.create(tested("global", "\"a\":" + test(NEEDS_HAPROXY)));
 
-        assertThat(answer.at("/status/message").asText()).contains("no HAProxy is configured, and one is required");
+        assertThat(answer.at("/status/message").asText())
+                .contains("an HAProxy binary is required, but none is configured");
     }
 
     private static String test(String assertion) {

@@ -51,8 +51,9 @@ class HaproxyCheckIT {
         JsonNode allowed = cluster.create(ingress("shop", "good", ""));
 
         assertThat(denied.at("/status/message").asText())
-                .isEqualTo("spec.haproxyConfig renders what HAProxy does not accept: haproxy.cfg:2: unknown keyword;"
-                        + " fix the object, or contact the owner of HAProxyTemplateConfig shop/edge");
+                .isEqualTo(
+                        "spec.haproxyConfig renders a configuration that HAProxy rejects: haproxy.cfg:2: unknown keyword;"
+                                + " fix the object, or contact the owner of HAProxyTemplateConfig shop/edge");
         assertThat(allowed.path("allowed").asBoolean()).as(allowed.toString()).isTrue();
     }
 
@@ -100,7 +101,7 @@ class HaproxyCheckIT {
         assertThat(config.path("warnings"))
                 .singleElement()
                 .asString()
-                .contains("HAProxy was not asked: sections, quotes and names were checked");
+                .contains("was not validated with HAProxy: only sections, quotes and names were checked");
         assertThat(ingress.path("warnings")).isEmpty();
     }
 

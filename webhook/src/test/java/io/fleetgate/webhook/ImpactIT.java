@@ -43,8 +43,7 @@ class ImpactIT {
         assertThat(denied.path("allowed").asBoolean()).isFalse();
         assertThat(denied.path("status").path("message").asText())
                 .startsWith(
-                        "undeploys Release fleet/kyverno on 30 of the 30 targets of Profile fleet/edge, and 6 is the"
-                                + " limit: fleet/t10, fleet/t11, fleet/t12 and 27 more; ")
+                        "undeploys Release fleet/kyverno on 30 of the 30 targets of Profile fleet/edge, more than the limit of 6: fleet/t10, fleet/t11, fleet/t12 and 27 more; ")
                 .contains("fleetgate.io/approve: " + approve);
         assertThat(annotated.path("allowed").asBoolean()).isTrue();
         assertThat(warnings(annotated)).noneMatch(warning -> warning.contains("undeploys"));
@@ -74,7 +73,7 @@ class ImpactIT {
 
         assertThat(denied.path("status").path("message").asText())
                 .startsWith("metadata.annotations['fleetgate.io/approve']: ")
-                .contains("; the approval given is for another loss; ");
+                .contains("; the existing approval is for a different change; ");
     }
 
     @Test

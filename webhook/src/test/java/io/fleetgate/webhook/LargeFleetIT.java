@@ -33,7 +33,7 @@ class LargeFleetIT {
             HttpResponse<String> answer = webhook.validate(Reviews.of("Profile", "UPDATE", EVERYTHING));
 
             assertThat(answer.statusCode()).isEqualTo(200);
-            assertThat(answer.body()).contains("selects every target in reach, 5000 now");
+            assertThat(answer.body()).contains("selects every Target that the Profile can access, currently 5000");
         }
     }
 

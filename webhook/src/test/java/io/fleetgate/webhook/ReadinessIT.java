@@ -32,11 +32,11 @@ class ReadinessIT {
     @Test
     void anUnsyncedKindFailsReadinessAndIsListedFirst() throws Exception {
         try (RunningWebhook webhook =
-                webhook(List.of("Target: not read yet"), List.of("malformed: Release sites/odd: it is odd"))) {
+                webhook(List.of("Target: not synced yet"), List.of("malformed: Release sites/odd: it is odd"))) {
             HttpResponse<String> answer = webhook.get("/readyz");
 
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).isEqualTo("Target: not read yet\nmalformed: Release sites/odd: it is odd\n");
+            assertThat(answer.body()).isEqualTo("Target: not synced yet\nmalformed: Release sites/odd: it is odd\n");
         }
     }
 

@@ -62,7 +62,7 @@ class TemplateConfigIT {
 
         assertThat(plan.path("verdict").asText()).as(plan.toString()).isEqualTo("changed");
         assertThat(plan.path("objects")).hasSize(1);
-        assertThat(plan.path("problems")).singleElement().asString().contains("HAProxy was not asked");
+        assertThat(plan.path("problems")).singleElement().asString().contains("was not validated with HAProxy");
     }
 
     /** @param before the template of the stored config; empty if there is none */

@@ -98,12 +98,12 @@ class UndecidedIT {
         Snapshot unread = Snapshot.empty(SolarKinds.ALL, FleetIndexes.ALL);
 
         try (RunningWebhook webhook = RunningWebhook.over(
-                new FixedFeed(unread, List.of("Profile: not read yet")), UndecidedIT::readProfiles, folder)) {
+                new FixedFeed(unread, List.of("Profile: not synced yet")), UndecidedIT::readProfiles, folder)) {
             HttpResponse<String> answer = webhook.validate(Reviews.update());
 
             assertProblem(answer, 503, "StoreNotSynced");
             assertThat(webhook.get("/readyz").statusCode()).isEqualTo(503);
-            assertThat(webhook.get("/readyz").body()).isEqualTo("Profile: not read yet\n");
+            assertThat(webhook.get("/readyz").body()).isEqualTo("Profile: not synced yet\n");
             assertThat(webhook.get("/livez").statusCode()).isEqualTo(200);
         }
     }
@@ -113,7 +113,7 @@ class UndecidedIT {
     void theApiServerGetsAStatusAndRetryAfterOnlyFromAnUnreadyReplica(boolean isReady) throws Exception {
         FixedFeed feed = new FixedFeed(
                 Snapshot.empty(SolarKinds.ALL, FleetIndexes.ALL),
-                isReady ? List.of() : List.of("Profile: not read yet"));
+                isReady ? List.of() : List.of("Profile: not synced yet"));
         try (RunningWebhook webhook = RunningWebhook.over(feed, UndecidedIT::readProfiles, folder)) {
             HttpResponse<String> answer = webhook.postOverHttp1(
                     "/validate",

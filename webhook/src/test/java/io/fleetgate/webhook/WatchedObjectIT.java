@@ -87,7 +87,7 @@ class WatchedObjectIT {
         HttpResponse<String> ready = cluster.webhook().get("/readyz");
 
         assertThat(routes.statusCode()).isEqualTo(503);
-        assertThat(routes.body()).contains("StoreReadFailed").contains("serves no routes.networking.k8s.io/v1");
+        assertThat(routes.body()).contains("StoreReadFailed").contains("does not serve routes.networking.k8s.io/v1");
         assertThat(denied.path("allowed").asBoolean()).isFalse();
         assertThat(ready.statusCode()).isEqualTo(200);
         assertThat(ready.body()).contains("watched resource routes.networking.k8s.io/v1 in namespace bank");

@@ -81,9 +81,8 @@ public final class CertificateDirectory {
     CertificateSet readAsItIs(CertificateFolder folder) throws IOException {
         CertificateSet present = folder.read();
         if (present.isEmpty()) {
-            throw new CertificatesException(
-                    "The certificate folder " + directory + " is empty, and this process may not write there;"
-                            + " put tls.crt and tls.key there, or name a folder that it may write.");
+            throw new CertificatesException("The certificate directory " + directory
+                    + " is empty and not writable; put tls.crt and tls.key there, or use a writable directory.");
         }
         return present;
     }
@@ -92,11 +91,11 @@ public final class CertificateDirectory {
         String path = e instanceof FileSystemException at && at.getFile() != null ? at.getFile() : directory.toString();
         String reason = switch (e) {
             case AccessDeniedException _ -> "permission denied";
-            case FileAlreadyExistsException _ -> "it exists and is not a folder";
+            case FileAlreadyExistsException _ -> "it exists and is not a directory";
             case FileSystemException at when at.getReason() != null -> at.getReason();
             default -> e.toString();
         };
-        return "The certificate folder " + directory + " cannot be used: " + path + ": " + reason
-                + "; repair that, or name another folder.";
+        return "The certificate directory " + directory + " cannot be used: " + path + ": " + reason
+                + "; fix that, or use another directory.";
     }
 }

@@ -102,9 +102,9 @@ final class CertificateFolder {
             return;
         } catch (FileAlreadyExistsException foreign) {
             throw new CertificatesException(
-                    target + " does not belong to the set that an interrupted start was issuing;"
+                    target + " conflicts with certificates that were generated during an interrupted startup;"
                             + " remove " + written.getParent()
-                            + " to keep your file, or remove your file to keep that set.",
+                            + " to keep your file, or remove your file to keep the generated ones.",
                     foreign);
         }
     }

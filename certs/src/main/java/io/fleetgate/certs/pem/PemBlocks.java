@@ -27,11 +27,11 @@ final class PemBlocks {
             }
         } catch (IOException | DecoderException damaged) {
             return new Unreadable<>(
-                    "holds a damaged PEM block (number " + (blocks.size() + 1) + ")",
+                    "contains a malformed PEM block (number " + (blocks.size() + 1) + ")",
                     "copy it again in full, from the BEGIN line to the END line");
         }
         return blocks.isEmpty()
-                ? new Unreadable<>("holds no PEM block", "write it in PEM form, with a BEGIN and an END line")
+                ? new Unreadable<>("contains no PEM block", "write it in PEM form, with a BEGIN and an END line")
                 : new Decoded<>(List.copyOf(blocks));
     }
 

@@ -49,18 +49,18 @@ public final class PemCertificates {
         }
         return certificates.isEmpty()
                 ? new Unreadable<>(
-                        "holds no certificate (it holds: " + PemBlocks.types(blocks) + ")",
+                        "contains no certificate (found: " + PemBlocks.types(blocks) + ")",
                         "put the certificate there, in a block that begins with BEGIN CERTIFICATE")
                 : new Decoded<>(List.copyOf(certificates));
     }
 
     /** Go accepts an empty issuer name and Java does not. The JDK reports that cause only in its message. */
     private static Unreadable<List<X509Certificate>> unreadable(int number, Exception cause) {
-        String holds = "holds a certificate (number " + number + ")";
+        String holds = "contains a certificate (number " + number + ")";
         return String.valueOf(cause.getMessage()).contains("Empty issuer DN")
                 ? new Unreadable<>(
                         holds + " with an empty issuer name, as a SelfSigned issuer of cert-manager creates",
-                        "have a CA issue it; with Helm, name a CA issuer in certificates.issuerRef or leave that value empty")
+                        "use a certificate that a CA issued; with Helm, name a CA issuer in certificates.issuerRef or leave that value empty")
                 : new Unreadable<>(
                         holds + " that is not valid X.509",
                         "copy it again in full, from the BEGIN line to the END line");

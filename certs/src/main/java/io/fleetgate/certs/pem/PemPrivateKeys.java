@@ -35,17 +35,18 @@ public final class PemPrivateKeys {
                 blocks.stream().filter(block -> block.getType().endsWith(PKCS8)).toList();
         if (keys.isEmpty()) {
             return new Unreadable<>(
-                    "holds no private key (it holds: " + PemBlocks.types(blocks) + ")",
+                    "contains no private key (found: " + PemBlocks.types(blocks) + ")",
                     "put the private key there, in PEM form");
         }
         if (keys.size() > 1) {
-            return new Unreadable<>("holds " + keys.size() + " private keys", "keep the one of the certificate");
+            return new Unreadable<>(
+                    "contains " + keys.size() + " private keys", "keep only the key that matches the certificate");
         }
         PemObject key = keys.getFirst();
         if (isEncrypted(key)) {
             return new Unreadable<>(
-                    "holds a key that is encrypted with a passphrase (" + key.getType() + ")",
-                    "write it without one: openssl pkey -in ENCRYPTED -out PLAIN");
+                    "contains a key that is encrypted with a passphrase (" + key.getType() + ")",
+                    "remove the passphrase: openssl pkey -in ENCRYPTED -out PLAIN");
         }
         return switch (key.getType()) {
             case PKCS8 -> PrivateKeyDecoder.pkcs8(key.getContent());
@@ -53,7 +54,7 @@ public final class PemPrivateKeys {
             case "EC PRIVATE KEY" -> PrivateKeyDecoder.sec1(key.getContent(), curve(blocks));
             default ->
                 new Unreadable<>(
-                        "holds a key in the form " + key.getType() + ", which is not supported",
+                        "contains a key in the format " + key.getType() + ", which is not supported",
                         PrivateKeyDecoder.SUPPORTED);
         };
     }

@@ -66,12 +66,11 @@ final class PrivateKeyDecoder {
             PrivateKeyInfo info = encoding.parse();
             String unsupported = unsupported(info.getPrivateKeyAlgorithm());
             if (unsupported != null) {
-                return new Unreadable<>("holds a key with " + unsupported + ", which is not supported", SUPPORTED);
+                return new Unreadable<>("contains a key with " + unsupported + ", which is not supported", SUPPORTED);
             }
             return new Decoded<>(key(info));
         } catch (IOException | InvalidKeySpecException | IllegalArgumentException | IllegalStateException malformed) {
-            return new Unreadable<>(
-                    "holds a private key whose content is damaged", "copy it again in full, or have a new one issued");
+            return new Unreadable<>("contains a malformed private key", "copy it again in full, or issue a new one");
         }
     }
 
@@ -85,7 +84,7 @@ final class PrivateKeyDecoder {
 
     private static @Nullable String unsupportedCurve(@Nullable ASN1Encodable parameters) {
         return switch (parameters) {
-            case null -> "no curve named";
+            case null -> "no named curve";
             case ASN1ObjectIdentifier curve when CURVES.contains(curve) -> null;
             case ASN1ObjectIdentifier curve ->
                 "the curve " + Objects.requireNonNullElse(ECNamedCurveTable.getName(curve), curve.getId());

@@ -99,8 +99,8 @@ class CertificateDirectoryTest {
             assertThatExceptionOfType(CertificatesException.class)
                     .isThrownBy(() -> directory.loadOrIssue(NAMES, NOW))
                     .withMessage("The certificates in " + folder + " cannot be used:\n  " + removed.fileName()
-                            + " is missing; add it to the set, or remove ca.key, ca.crt, tls.key"
-                            + " and tls.crt to have a new set issued.");
+                            + " is missing; add the file, or remove ca.key, ca.crt, tls.key"
+                            + " and tls.crt to generate new ones.");
             assertThat(contents()).isEqualTo(before);
             empty();
         }
@@ -136,8 +136,8 @@ class CertificateDirectoryTest {
 
         assertThatExceptionOfType(CertificatesException.class)
                 .isThrownBy(() -> directory.loadOrIssue(NAMES, NOW))
-                .withMessage("The certificate folder " + folder + " cannot be used: " + folder.resolve("tls.key")
-                        + ": Is a directory; repair that, or name another folder.");
+                .withMessage("The certificate directory " + folder + " cannot be used: " + folder.resolve("tls.key")
+                        + ": Is a directory; fix that, or use another directory.");
         assertThat(folder.resolve("tls.crt")).doesNotExist();
     }
 
@@ -148,8 +148,8 @@ class CertificateDirectoryTest {
 
         assertThatExceptionOfType(CertificatesException.class)
                 .isThrownBy(() -> directory.loadOrIssue(NAMES, NOW))
-                .withMessage("The certificate folder " + folder + " cannot be used: " + folder
-                        + ": it exists and is not a folder; repair that, or name another folder.");
+                .withMessage("The certificate directory " + folder + " cannot be used: " + folder
+                        + ": it exists and is not a directory; fix that, or use another directory.");
     }
 
     @Test
@@ -169,8 +169,8 @@ class CertificateDirectoryTest {
 
         assertThatExceptionOfType(CertificatesException.class)
                 .isThrownBy(() -> directory.readAsItIs(new CertificateFolder(folder)))
-                .withMessage("The certificate folder " + folder + " is empty, and this process may not write there;"
-                        + " put tls.crt and tls.key there, or name a folder that it may write.");
+                .withMessage("The certificate directory " + folder
+                        + " is empty and not writable; put tls.crt and tls.key there, or use a writable directory.");
     }
 
     private void put(String name, String text) throws IOException {

@@ -74,7 +74,7 @@ class InterruptedStartTest {
 
         assertThatExceptionOfType(CertificatesException.class)
                 .isThrownBy(() -> directory.loadOrIssue(NAMES, NOW))
-                .withMessageStartingWith(folder.resolve("tls.crt") + " does not belong to the set")
+                .withMessageStartingWith(folder.resolve("tls.crt") + " conflicts with certificates")
                 .withMessageContaining("remove " + finished + " to keep your file");
         assertThat(folder.resolve("tls.crt")).hasContent("mine");
     }

@@ -47,7 +47,7 @@ class PemCertificatesTest {
                 .isInstanceOfSatisfying(
                         Unreadable.class,
                         refused -> assertThat(refused.message())
-                                .isEqualTo("holds no certificate (it holds: PRIVATE KEY)"));
+                                .isEqualTo("contains no certificate (found: PRIVATE KEY)"));
     }
 
     @Test
@@ -58,7 +58,7 @@ class PemCertificatesTest {
                 .isInstanceOfSatisfying(
                         Unreadable.class,
                         refused -> assertThat(refused.message())
-                                .isEqualTo("holds a certificate (number 3) that is not valid X.509"));
+                                .isEqualTo("contains a certificate (number 3) that is not valid X.509"));
     }
 
     @Test
@@ -85,6 +85,7 @@ class PemCertificatesTest {
         assertThat(PemCertificates.read(chain.substring(0, chain.length() - 30)))
                 .isInstanceOfSatisfying(
                         Unreadable.class,
-                        refused -> assertThat(refused.message()).isEqualTo("holds a damaged PEM block (number 2)"));
+                        refused ->
+                                assertThat(refused.message()).isEqualTo("contains a malformed PEM block (number 2)"));
     }
 }

@@ -137,44 +137,47 @@ class PemPrivateKeysTest {
                 argumentSet(
                         "PKCS#8 with a passphrase",
                         encryptedPkcs8(),
-                        "holds a key that is encrypted with a passphrase (ENCRYPTED PRIVATE KEY)"),
+                        "contains a key that is encrypted with a passphrase (ENCRYPTED PRIVATE KEY)"),
                 argumentSet(
                         "PKCS#1 with a passphrase",
                         encryptedPkcs1(),
-                        "holds a key that is encrypted with a passphrase (RSA PRIVATE KEY)"),
+                        "contains a key that is encrypted with a passphrase (RSA PRIVATE KEY)"),
                 argumentSet(
                         "OpenSSH",
                         PemText.block("OPENSSH PRIVATE KEY", new byte[] {1, 2, 3}),
-                        "holds a key in the form OPENSSH PRIVATE KEY" + notSupported),
+                        "contains a key in the format OPENSSH PRIVATE KEY" + notSupported),
                 argumentSet(
                         "Ed448",
                         PemText.pkcs8(PemText.keys("Ed448", null).getPrivate()),
-                        "holds a key with the algorithm ED448" + notSupported),
-                argumentSet("an unsupported curve", secp256k1(), "holds a key with the curve secp256k1" + notSupported),
+                        "contains a key with the algorithm ED448" + notSupported),
                 argumentSet(
-                        "explicit parameters", explicit, "holds a key with explicit curve parameters" + notSupported),
+                        "an unsupported curve", secp256k1(), "contains a key with the curve secp256k1" + notSupported),
+                argumentSet(
+                        "explicit parameters",
+                        explicit,
+                        "contains a key with explicit curve parameters" + notSupported),
                 argumentSet(
                         "SEC1 without a curve",
                         PemText.sec1WithoutCurve(P384.getPrivate()),
-                        "holds a key with no curve named" + notSupported),
+                        "contains a key with no named curve" + notSupported),
                 argumentSet(
                         "no DER inside",
                         PemText.block("PRIVATE KEY", new byte[] {1, 2, 3}),
-                        "holds a private key whose content is damaged"),
+                        "contains a malformed private key"),
                 argumentSet(
                         "two keys",
                         PemText.pkcs8(P256.getPrivate()) + PemText.pkcs8(RSA.getPrivate()),
-                        "holds 2 private keys"),
+                        "contains 2 private keys"),
                 argumentSet(
                         "a certificate in its place",
                         PemText.block("CERTIFICATE", new byte[] {1}),
-                        "holds no private key (it holds: CERTIFICATE)"),
-                argumentSet("an empty file", "", "holds no PEM block"),
-                argumentSet("binary DER", "0\u0082\u0001\"0\r", "holds no PEM block"),
+                        "contains no private key (found: CERTIFICATE)"),
+                argumentSet("an empty file", "", "contains no PEM block"),
+                argumentSet("binary DER", "0\u0082\u0001\"0\r", "contains no PEM block"),
                 argumentSet(
                         "a copy cut short",
                         PemText.pkcs8(P256.getPrivate()).substring(0, 100),
-                        "holds a damaged PEM block (number 1)"));
+                        "contains a malformed PEM block (number 1)"));
     }
 
     private static Stream<Variant> variants() {

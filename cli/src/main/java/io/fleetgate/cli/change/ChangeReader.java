@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * @param paths of {@code -f}
  * @param kustomizations of {@code -k}
- * @param namespace for objects that are written without one
+ * @param namespace for objects that do not specify one
  */
 public record ChangeReader(List<Path> paths, List<Path> kustomizations, String namespace, Workspace workspace) {
 
@@ -101,7 +101,7 @@ public record ChangeReader(List<Path> paths, List<Path> kustomizations, String n
                     reader.add(copy, path);
                 }
             } else if (deleted.contains(path)) {
-                throw new InputException(path + " does not exist, neither now nor at " + ref);
+                throw new InputException(path + " does not exist in the working tree or at " + ref);
             } else {
                 notes.add(path + " does not exist at " + ref + ", so it counts as new.");
             }

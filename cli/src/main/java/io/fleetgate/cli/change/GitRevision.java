@@ -62,7 +62,7 @@ final class GitRevision {
                 workspace.run(new ProcessBuilder("git", "rev-parse", "--show-toplevel").directory(directory.toFile()));
         if (top.isEmpty() || !top.get().succeeded()) {
             throw new InputException("--base " + ref + " is not a file or directory, and cannot be a git ref: "
-                    + top.map(failed -> "git says about " + path + ": " + failed.error())
+                    + top.map(failed -> "git failed for " + path + ": " + failed.error())
                             .orElse("git is not installed"));
         }
         return Path.of(top.get().text()).toRealPath();

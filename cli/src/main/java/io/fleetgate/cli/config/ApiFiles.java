@@ -38,8 +38,9 @@ public final class ApiFiles {
         try {
             PublishedKinds kinds = ApiDocument.read(new ByteArrayInputStream(content));
             if (kinds.isEmpty()) {
-                throw new InputException(file + " describes no kinds; kubectl get --raw /openapi/v3/apis/apps/v1"
-                        + " prints a document that does");
+                throw new InputException(
+                        file
+                                + " contains no schemas; use the output of a command such as kubectl get --raw /openapi/v3/apis/apps/v1");
             }
             return kinds;
         } catch (IOException e) {

@@ -84,7 +84,7 @@ public record OfflineCheck(ScopePolicy policy, RunDeadline deadline, OfflineProx
 
     private static OfflineRendering undecided(UndecidableException why) {
         if (why.isForTime()) {
-            return new OfflineRendering.NotDecided("not finished in time; raise --timeout");
+            return new OfflineRendering.NotDecided("timed out; raise --timeout");
         }
         return why.isForUnknownObjects()
                 ? new OfflineRendering.NotRendered(Problem.warning(

@@ -52,7 +52,8 @@ public final class OfflineStores {
         ResourceStore unsynced = ResourceStore.unsynced(watch);
         return watch.selectsNothing()
                 ? unsynced
-                : unsynced.with(new Completeness.ReadFailed("no objects are given; --with=DIR names them"));
+                : unsynced.with(
+                        new Completeness.ReadFailed("no cluster objects were given; pass them with --with=DIR"));
     }
 
     /**

@@ -46,7 +46,7 @@ record DefinitionCheck(Installation installation) {
                                 comparedFields(live, kind),
                                 kind.version())
                         .findFirst()
-                        .map(path -> "differs from that of this version at "
+                        .map(path -> "differs from the CRD of this Fleetgate version at "
                                 + path.replace(".schema.openAPIV3Schema", "").replace(".properties.", "."));
     }
 

@@ -115,7 +115,8 @@ final class ReplicaChecks {
                 .findAny();
         if (missing.isPresent() && !installation.hasClientCa()) {
             return List.of(new FailedCheck(
-                    SecretPath.WEBHOOK + " has no secret path, so admission renders no template", fix(missing.get())));
+                    SecretPath.WEBHOOK + " has no secret path, so the webhook does not render templates",
+                    fix(missing.get())));
         }
         return ofEach(replica -> Optional.of(
                         new FailedCheck(

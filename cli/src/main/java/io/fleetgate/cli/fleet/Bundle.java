@@ -174,7 +174,7 @@ public final class Bundle {
         try {
             new Pages(server).forEach(path + query, this::keep);
         } catch (IOException e) {
-            throw new IOException(resource + " cannot be listed, and nothing was captured: " + e.getMessage(), e);
+            throw new IOException(resource + " cannot be listed, so no bundle was written: " + e.getMessage(), e);
         }
     }
 

@@ -86,7 +86,8 @@ public interface PruneRules extends Staged {
 
         edge().store();
 
-        assertThat(edge().await("Pruned", "ApprovalRequired")).startsWith("all 2 objects of the set would be deleted");
+        assertThat(edge().await("Pruned", "ApprovalRequired"))
+                .startsWith("all 2 objects of this config would be deleted");
         assertThat(stored()).hasSize(2);
         edge().annotate(ApplyMetadata.ALLOW_EMPTY, "true");
         edge().awaitSettled();

@@ -186,7 +186,7 @@ class ProvisionerIT implements ProvisioningRules, CleanupRules {
                 usual.subject(),
                 usual.delegate()));
 
-        assertThat(tenant.await("SecurityViolation")).endsWith("create it in platform");
+        assertThat(tenant.await("SecurityViolation")).endsWith("create the tenant in platform");
         site().own().patch("{spec: {quota: {hard: {pods: 99999}}}}").await("Superseded");
         assertThat(site().get(QUOTA).at("/spec/hard/pods").asText()).isEqualTo("10");
         site().person()

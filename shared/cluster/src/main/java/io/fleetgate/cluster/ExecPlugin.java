@@ -126,7 +126,7 @@ record ExecPlugin(ExecConfig exec, Path kubeconfig) {
             }
             return output;
         } catch (IOException e) {
-            throw failure("could not be read to its end");
+            throw failure("returned output that could not be read completely");
         } finally {
             process.destroy();
         }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One context of a list of kubeconfig files, with its cluster and its user. As in kubectl, the first file that defines a
- * name wins. A field that the client cannot follow is refused.
+ * name wins. Unsupported fields are rejected.
  */
 record Kubeconfig(NamedContext context, NamedCluster cluster, NamedAuthInfo user) {
 
@@ -137,7 +137,7 @@ record Kubeconfig(NamedContext context, NamedCluster cluster, NamedAuthInfo user
             throw new KubeconfigException("auth-provider is supported only for oidc; use the provider's exec plugin");
         }
         if (user.getAuthProvider() != null && user.getExec() != null) {
-            throw new KubeconfigException("auth-provider and exec exclude each other; remove one of them");
+            throw new KubeconfigException("auth-provider and exec are mutually exclusive; remove one of them");
         }
         boolean hasExtra =
                 user.getAsUserExtra() != null && !user.getAsUserExtra().isEmpty();

@@ -34,7 +34,7 @@ class ExpiredDeadlineTest {
         assertThat(verdict.warnings())
                 .filteredOn(warning -> warning.reason() == Reason.NOT_COMPUTED)
                 .extracting(warning -> warning.fix())
-                .containsExactly("ask for a dry-run, which may take longer");
+                .containsExactly("use the dry-run service, which has a longer timeout");
     }
 
     @Test

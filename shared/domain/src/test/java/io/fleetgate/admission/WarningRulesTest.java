@@ -166,7 +166,8 @@ class WarningRulesTest {
 
         Verdict verdict = rules.validate(fleet, created(profile("ns/p", "r", "{}")));
 
-        assertThat(verdict.warnings().getFirst().message()).isEqualTo("selects every target in reach, 2 now");
+        assertThat(verdict.warnings().getFirst().message())
+                .isEqualTo("selects every Target that the Profile can access, currently 2");
     }
 
     @Test

@@ -105,7 +105,7 @@ class RulesConfigMapIT {
             500 | {}                                        | HTTP 500
             200 | no JSON                                   | invalid or oversized JSON
             200 | {"kind": "ConfigMap", "data": {"rules.yam | invalid or oversized JSON
-            200 | {"kind": "Status"}                        | kind ConfigMap is expected
+            200 | {"kind": "Status"}                        | expected kind ConfigMap
             """)
     @Execution(ExecutionMode.CONCURRENT)
     void anErrorOrMalformedResponseKeepsTheRules(int status, String body, String cause) {

@@ -2,9 +2,9 @@ package io.fleetgate.cluster.config;
 
 import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
+import io.fleetgate.rollout.conflict.Fallback;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.rollout.resolution.RolloutPolicy.UnmatchedHosts;
-import io.fleetgate.rollout.conflict.Fallback;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -76,7 +76,8 @@ public final class ScopeSettings {
         for (String grant : values.set(GRANTS.name())) {
             int colon = grant.indexOf(':');
             if (colon < 0) {
-                values.refuse(GRANTS.name(), "names '" + grant + "'; use CONFIG_NAMESPACE:GRANTED_NAMESPACE");
+                values.refuse(
+                        GRANTS.name(), "has the invalid entry '" + grant + "'; use CONFIG_NAMESPACE:GRANTED_NAMESPACE");
             } else {
                 String to = grant.substring(0, colon);
                 String namespace = grant.substring(colon + 1);
@@ -90,7 +91,7 @@ public final class ScopeSettings {
 
     private static void check(SettingValues values, Setting setting, String namespace) {
         if (!DnsLabel.isValid(namespace)) {
-            values.refuse(setting.name(), "names '" + namespace + "', which is not a valid namespace name");
+            values.refuse(setting.name(), "contains '" + namespace + "', which is not a valid namespace name");
         }
     }
 }

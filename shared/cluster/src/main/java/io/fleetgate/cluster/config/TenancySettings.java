@@ -90,7 +90,7 @@ public final class TenancySettings {
             if (!DnsLabel.isValid(pattern.replaceFirst("\\*$", "x"))) {
                 values.refuse(
                         PROTECTED.name(),
-                        "names '" + pattern + "', which is neither a namespace name nor a prefix followed by *");
+                        "contains '" + pattern + "', which is neither a namespace name nor a prefix followed by *");
             }
         }
         return Stream.concat(patterns.stream(), Stream.of(own)).collect(Collectors.toUnmodifiableSet());

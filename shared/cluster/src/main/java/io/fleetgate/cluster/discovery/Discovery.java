@@ -56,7 +56,7 @@ public final class Discovery {
         return resources(wanted.apiVersion()).stream()
                 .filter(served -> served.name().equals(wanted.resource()))
                 .findFirst()
-                .orElseThrow(() -> ReadFailure.notServed(
-                        "the API server serves no " + wanted + "; is the CRD installed, and in this version?"));
+                .orElseThrow(() -> ReadFailure.notServed("the API server does not serve " + wanted
+                        + "; check that the CRD is installed and has this version"));
     }
 }

@@ -173,7 +173,7 @@ public final class FleetStore implements AutoCloseable {
             switch (now.completeness(kind)) {
                 case Completeness.Complete() -> {}
                 case Completeness.NotSynced() ->
-                    messages.add(kind.name() + ": not read yet"
+                    messages.add(kind.name() + ": not synced yet"
                             + (informer.trouble().isEmpty() ? "" : ", " + informer.trouble()));
                 case Completeness.ReadFailed(String cause) -> messages.add(kind.name() + ": " + cause);
             }

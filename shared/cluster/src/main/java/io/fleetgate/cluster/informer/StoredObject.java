@@ -91,7 +91,7 @@ sealed interface StoredObject extends Keyed {
      */
     static StoredObject of(Kind<?> kind, StoredTree.Read read) throws ReadFailure {
         if (!(read.tree() instanceof ObjectNode document)) {
-            throw ReadFailure.malformed("an object is expected");
+            throw ReadFailure.malformed("expected an object");
         }
         FleetObject<?> object = FleetObject.read(kind, document);
         if (object.name().isEmpty()) {

@@ -60,8 +60,8 @@ public final class ClusterReading implements ClusterView {
         try {
             Optional<ServedKind> kind = find(address.kind(), version);
             if (kind.isEmpty()) {
-                return new CacheLookup.NotServed("the API server serves no " + address.kind() + " in version " + version
-                        + "; correct apiVersion and kind, or install the CRD");
+                return new CacheLookup.NotServed("the API server does not serve " + address.kind() + " in version "
+                        + version + "; correct apiVersion and kind, or install the CRD");
             }
             if (kind.get().isNamespaced() == address.namespace().isEmpty()) {
                 return new CacheLookup.NotServed(
@@ -201,7 +201,7 @@ public final class ClusterReading implements ClusterView {
     private ObjectNode get(ServedKind kind, Address address) throws IOException {
         if (!(server.read(kind.path(address.key())) instanceof ObjectNode stored)
                 || !Watch.key(stored).equals(address.key())) {
-            throw ReadFailure.malformed("the object is expected");
+            throw ReadFailure.malformed("expected the requested object");
         }
         observe(address, kind.resource().version(), stored);
         return stored;

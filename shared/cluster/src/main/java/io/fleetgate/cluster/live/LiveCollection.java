@@ -36,7 +36,7 @@ record LiveCollection(ServedKind kind, String namespace, String labelSelector)
     public Item read(StoredTree.Read tree) throws ReadFailure {
         if (!(tree.tree() instanceof ObjectNode stored)
                 || Watch.key(stored).name().isEmpty()) {
-            throw ReadFailure.malformed("an object with a name is expected");
+            throw ReadFailure.malformed("expected an object with a name");
         }
         return new Item(Watch.key(stored), kind.read(stored));
     }

@@ -51,7 +51,7 @@ final class LiveObjects implements InformerStore<LiveCollection.Item> {
         return switch (completeness) {
             case Completeness.Complete() -> object == null ? new CacheLookup.Absent() : new CacheLookup.Present(object);
             case Completeness.NotSynced() ->
-                new CacheLookup.Unknown(lastError.isEmpty() ? "the list has not arrived yet" : lastError);
+                new CacheLookup.Unknown(lastError.isEmpty() ? "the cache is not synced yet" : lastError);
             case Completeness.ReadFailed(String cause) -> new CacheLookup.Unknown(cause);
         };
     }
@@ -172,7 +172,7 @@ final class LiveObjects implements InformerStore<LiveCollection.Item> {
 
     private static void checkLimit(int count) throws ReadFailure {
         if (count > MAX_OBJECTS) {
-            throw ReadFailure.tooLarge("there are more than " + MAX_OBJECTS + " of them");
+            throw ReadFailure.tooLarge("there are more than " + MAX_OBJECTS + " objects");
         }
     }
 

@@ -45,7 +45,7 @@ public final class NamespaceStates {
                     ? Optional.empty()
                     : Optional.of("does not have the role, subject and label of a handoff marker");
         } catch (IOException e) {
-            return Optional.of(ReadFailure.isNotFound(e) ? "is not there" : "cannot be read: " + e.getMessage());
+            return Optional.of(ReadFailure.isNotFound(e) ? "does not exist" : "cannot be read: " + e.getMessage());
         }
     }
 

@@ -36,7 +36,7 @@ public record PreviewedCluster(ApiServer server, ReadTimeouts times, Tenancy ten
                     + resource.resource() + "/" + Location.encoded(key.name()));
             return response instanceof ObjectNode object
                     ? new Lookup.Found(object)
-                    : new Lookup.Failed("the answer is not an object");
+                    : new Lookup.Failed("expected an object");
         } catch (IOException e) {
             return ReadFailure.isNotFound(e) ? new Lookup.Missing() : new Lookup.Failed(String.valueOf(e.getMessage()));
         }

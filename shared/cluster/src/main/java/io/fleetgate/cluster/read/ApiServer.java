@@ -89,7 +89,7 @@ public final class ApiServer {
     public <T> T read(String path, Class<T> model) throws IOException {
         JsonNode response = read(path);
         if (!response.path("kind").asText().equals(model.getSimpleName())) {
-            throw ReadFailure.malformed("kind " + model.getSimpleName() + " is expected");
+            throw ReadFailure.malformed("expected kind " + model.getSimpleName());
         }
         try {
             return JSON.treeToValue(response, model);

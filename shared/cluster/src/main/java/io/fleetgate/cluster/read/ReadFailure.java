@@ -55,7 +55,7 @@ public final class ReadFailure extends IOException {
 
     /** A response that violates the API contract. */
     public static ReadFailure malformed(String what) {
-        return new ReadFailure("the API server's answer cannot be read: " + what, 0, true, Duration.ZERO);
+        return new ReadFailure("cannot parse the API server's response: " + what, 0, true, Duration.ZERO);
     }
 
     public boolean isForbidden() {
@@ -106,14 +106,14 @@ public final class ReadFailure extends IOException {
     }
 
     private static String message(int code) {
-        return "the API server answered HTTP " + code + hint(code);
+        return "the API server returned HTTP " + code + hint(code);
     }
 
     private static String hint(int code) {
         return switch (code) {
             case 401 -> "; authentication failed, check the kubeconfig or the ServiceAccount";
             case FORBIDDEN -> "; access denied, check the RBAC roles of this process";
-            case NOT_FOUND -> "; it does not serve the kind, are the CRDs installed?";
+            case NOT_FOUND -> "; it does not serve the kind, check that the CRDs are installed";
             default -> "";
         };
     }

@@ -78,7 +78,7 @@ final class ResponseBody extends InputStream implements AsyncBody.Consumer<List<
             }
             case Chunk.End(@Nullable Throwable failure) -> {
                 if (failure != null) {
-                    throw new IOException("the connection broke: " + failure.getMessage(), failure);
+                    throw new IOException("the connection was lost: " + failure.getMessage(), failure);
                 }
                 ended = true;
             }
@@ -89,7 +89,7 @@ final class ResponseBody extends InputStream implements AsyncBody.Consumer<List<
         try {
             Chunk chunk = chunks.poll(idleTimeout.toMillis(), TimeUnit.MILLISECONDS);
             if (chunk == null) {
-                throw new SocketTimeoutException("nothing arrived for " + idleTimeout.toSeconds() + " s");
+                throw new SocketTimeoutException("no data received for " + idleTimeout.toSeconds() + " s");
             }
             return chunk;
         } catch (InterruptedException e) {

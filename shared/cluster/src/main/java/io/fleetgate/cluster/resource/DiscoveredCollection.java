@@ -42,7 +42,7 @@ final class DiscoveredCollection implements ServedCollection<WatchedObject> {
     @Override
     public WatchedObject read(StoredTree.Read tree) throws ReadFailure {
         if (!(tree.tree() instanceof ObjectNode document)) {
-            throw ReadFailure.malformed("an object is expected");
+            throw ReadFailure.malformed("expected an object");
         }
         ObjectKey key = Watch.key(document);
         if (key.name().isEmpty()) {

@@ -226,7 +226,7 @@ public final class ResourceInformers implements AutoCloseable {
     private static Optional<String> unsyncedCause(Completeness known) {
         return switch (known) {
             case Completeness.Complete() -> Optional.empty();
-            case Completeness.NotSynced() -> Optional.of("not read yet");
+            case Completeness.NotSynced() -> Optional.of("not synced yet");
             case Completeness.ReadFailed(String cause) -> Optional.of(cause);
         };
     }

@@ -117,8 +117,9 @@ final class WatchShares {
             own.addAll(needed);
             if (own.size() > limits.informersEach()
                     || storesOf.getOrDefault(claim.namespace(), Set.of()).size() >= limits.storesEach()) {
-                return "the configs of namespace " + claim.namespace() + " watch more than " + limits.informersEach()
-                        + " resources or " + limits.storesEach() + " selections of them; watch fewer";
+                return "the configs in namespace " + claim.namespace() + " watch more than " + limits.informersEach()
+                        + " resources or have more than " + limits.storesEach()
+                        + " distinct watchedResources entries; remove some entries";
             }
         }
         long added = needed.stream()

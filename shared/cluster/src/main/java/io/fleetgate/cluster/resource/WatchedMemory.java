@@ -42,18 +42,18 @@ final class WatchedMemory {
         return switch (owner) {
             case BudgetOwner.Trusted() ->
                 taken(owner, bytes) > limits.trustedBytes()
-                        ? "trusted configs watch objects of more than " + mebi(limits.trustedBytes())
-                                + " in memory; give the process a larger heap, or select fewer objects"
+                        ? "the objects that trusted configs watch need more than " + mebi(limits.trustedBytes())
+                                + " of memory; give the process a larger heap, or select fewer objects"
                         : "";
             case BudgetOwner.Tenant(String namespace) -> {
                 long taken = taken(owner, bytes);
                 if (taken > limits.bytesEach()) {
-                    yield "the configs of namespace " + namespace + " watch objects of more than "
-                            + mebi(limits.bytesEach()) + " in memory; select fewer objects";
+                    yield "the objects that the configs in namespace " + namespace + " watch need more than "
+                            + mebi(limits.bytesEach()) + " of memory; select fewer objects";
                 }
                 yield taken > fairShare(bytes)
-                        ? "untrusted configs together watch objects of more than " + mebi(limits.tenantBytes())
-                                + " in memory, and namespace " + namespace
+                        ? "the objects that all untrusted configs watch need more than " + mebi(limits.tenantBytes())
+                                + " of memory, and namespace " + namespace
                                 + " exceeds its fair share; give the process a larger heap, or select fewer objects"
                         : "";
             }

@@ -100,7 +100,7 @@ public record AccessReviews(KubernetesClient client) {
             throw ReadFailure.malformed("invalid JSON");
         } catch (ExecutionException | TimeoutException e) {
             throw new IOException(
-                    "the API server does not answer a review: " + Objects.requireNonNullElse(e.getCause(), e), e);
+                    "a review request to the API server failed: " + Objects.requireNonNullElse(e.getCause(), e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted during a review");

@@ -107,7 +107,9 @@ final class PublishedDocuments {
         try {
             return server.read(INDEX);
         } catch (ReadFailure failure) {
-            throw failure.isNotFound() ? ReadFailure.notServed("the API server publishes none") : failure;
+            throw failure.isNotFound()
+                    ? ReadFailure.notServed("the API server does not publish OpenAPI v3 schemas")
+                    : failure;
         }
     }
 

@@ -70,7 +70,7 @@ final class CollectionReader<O extends Keyed> {
                         server.get(location.request(parameters), timeouts.listSilence(), timeouts.listSilence());
                 JsonParser json = JSON.createParser(body)) {
             if (json.nextToken() != JsonToken.START_OBJECT) {
-                throw ReadFailure.malformed("a list is expected");
+                throw ReadFailure.malformed("expected a list");
             }
             List<O> objects = new ArrayList<>();
             JsonNode metadata = null;

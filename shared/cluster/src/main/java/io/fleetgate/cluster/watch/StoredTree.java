@@ -95,7 +95,7 @@ public final class StoredTree {
             case VALUE_FALSE -> NODES.booleanNode(false);
             case VALUE_NULL -> NODES.nullNode();
             case NOT_AVAILABLE, END_OBJECT, END_ARRAY, FIELD_NAME, VALUE_EMBEDDED_OBJECT ->
-                throw ReadFailure.malformed("a value is expected");
+                throw ReadFailure.malformed("expected a value");
         };
     }
 

@@ -23,7 +23,7 @@ final class WatchStream implements AutoCloseable {
             return Optional.empty();
         }
         if (start != JsonToken.START_OBJECT) {
-            throw ReadFailure.malformed("an event is expected");
+            throw ReadFailure.malformed("expected a watch event");
         }
         String type = "";
         StoredTree.Read object = null;

@@ -37,7 +37,8 @@ class MissingKindIT {
     void kindsAreUnsyncedUntilTheirCrdsAreInstalled() throws Exception {
         FleetStore store = fleet.connect(LONG);
         await(() -> store.missing().size() == SolarKinds.ALL.size()
-                && store.missing().stream().allMatch(sentence -> sentence.contains("are the CRDs installed?")));
+                && store.missing().stream()
+                        .allMatch(sentence -> sentence.contains("check that the CRDs are installed")));
         assertThat(store.snapshot().completeness(SolarKinds.TARGET)).isEqualTo(Completeness.NOT_SYNCED);
 
         fleet.installed();
@@ -57,7 +58,7 @@ class MissingKindIT {
                 && store.missing().size() == 1
                 && store.missing()
                         .getFirst()
-                        .startsWith("ReferenceGrant: not read yet, the API server answered HTTP 404"));
+                        .startsWith("ReferenceGrant: not synced yet, the API server returned HTTP 404"));
     }
 
     @Test
@@ -71,7 +72,7 @@ class MissingKindIT {
                 .singleElement()
                 .asString()
                 .contains("Target")
-                .contains("are the CRDs installed?");
+                .contains("check that the CRDs are installed");
         assertThat(store.snapshot().completeness(SolarKinds.TARGET)).isInstanceOf(Completeness.ReadFailed.class);
 
         ScriptedKind again = fleet.server.install(SolarKinds.TARGET);

@@ -56,8 +56,8 @@ class GreedyTenantIT {
         await(() -> resources.isKnown(PLATFORM) && resources.isKnown(NEIGHBOUR));
         assertThat(resources.informers.status()).hasSize(32 + 2);
         assertThat(resources.cause(configs.getLast().watches()))
-                .startsWith("the configs of namespace aaa watch more than 32 resources");
-        assertThat(resources.informers.notices()).anyMatch(it -> it.contains("the configs of namespace aaa"));
+                .startsWith("the configs in namespace aaa watch more than 32 resources");
+        assertThat(resources.informers.notices()).anyMatch(it -> it.contains("the configs in namespace aaa"));
     }
 
     @Test
@@ -109,7 +109,7 @@ class GreedyTenantIT {
                 () -> resources
                         .cause(CONFIG_MAPS)
                         .equals(
-                                "the configs of namespace aaa watch objects of more than 2 MiB in memory; select fewer objects"));
+                                "the objects that the configs in namespace aaa watch need more than 2 MiB of memory; select fewer objects"));
     }
 
     @Test

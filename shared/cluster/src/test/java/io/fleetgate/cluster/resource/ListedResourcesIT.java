@@ -96,7 +96,7 @@ class ListedResourcesIT {
 
     @Test
     void aResourceThatIsNotServedIsNotEmpty() {
-        assertUnknown(read(ALL, LONG), "are the CRDs installed?");
+        assertUnknown(read(ALL, LONG), "check that the CRDs are installed");
     }
 
     @Test

@@ -45,7 +45,7 @@ class ResourceFaultsIT {
                 .singleElement()
                 .asString()
                 .startsWith("watched resource routes.example.com/v1: ")
-                .contains("are the CRDs installed?");
+                .contains("check that the CRDs are installed");
         assertThat(resources.informers.isStarting()).isFalse();
 
         resources.server.install(EXAMPLE, "routes", "Route", "true").put(ingress("shop", "r", "web"));
@@ -61,7 +61,7 @@ class ResourceFaultsIT {
 
         resources.follow(ROUTES);
 
-        await(() -> resources.cause(ROUTES).contains("serves no routes.example.com/v1"));
+        await(() -> resources.cause(ROUTES).contains("does not serve routes.example.com/v1"));
     }
 
     @Test

@@ -26,7 +26,7 @@ class WatchedMemoryTest {
         assertThat(small.fits()).isTrue();
         assertThat(memory.excess(most.owner()))
                 .isEqualTo(
-                        "untrusted configs together watch objects of more than 24 MiB in memory, and"
+                        "the objects that all untrusted configs watch need more than 24 MiB of memory, and"
                                 + " namespace aaa exceeds its fair share; give the process a larger heap, or select fewer objects");
     }
 

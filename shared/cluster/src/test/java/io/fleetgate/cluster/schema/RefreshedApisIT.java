@@ -87,7 +87,10 @@ class RefreshedApisIT {
         startPolling();
 
         assertThat(scope("apps/v1", "Odd")).isEqualTo(KindScope.UNKNOWN);
-        assertThat(apis.notices()).singleElement().asString().contains("publishes none", "not validated");
+        assertThat(apis.notices())
+                .singleElement()
+                .asString()
+                .contains("does not publish OpenAPI v3 schemas", "not validated");
     }
 
     @Test

@@ -34,7 +34,7 @@ final class Anchors {
 
             throw DocumentException.syntax(
                     line,
-                    "has an alias without an anchor before it",
+                    "has an alias whose anchor is not defined",
                     "define the anchor &NAME before the alias *NAME, or quote a string that begins with *");
         }
         Located value = anchor.value;

@@ -25,7 +25,10 @@ final class Budget {
 
     void chargeDocument(int line) throws DocumentException {
         if (++documents > limits.documents()) {
-            throw exhausted(line, "is past the limit of " + limits.documents() + " documents", "send fewer at a time");
+            throw exhausted(
+                    line,
+                    "exceeds the limit of " + limits.documents() + " documents",
+                    "send fewer documents at a time");
         }
     }
 
@@ -35,7 +38,7 @@ final class Budget {
         }
         if (++values > limits.values()) {
             throw exhausted(
-                    line, "is past the limit of " + limits.values() + " values", "send fewer documents at a time");
+                    line, "exceeds the limit of " + limits.values() + " values", "send fewer documents at a time");
         }
     }
 
@@ -59,14 +62,14 @@ final class Budget {
     void checkDepth(int line, int depth) throws DocumentException {
         if (depth > limits.depth()) {
             throw DocumentException.tooLarge(
-                    line, "is nested deeper than " + limits.depth() + " levels", "write it with less nesting");
+                    line, "is nested deeper than " + limits.depth() + " levels", "reduce the nesting");
         }
     }
 
     void checkText(int line, String text) throws DocumentException {
         if (text.length() > limits.text()) {
             throw DocumentException.tooLarge(
-                    line, "holds a string longer than " + limits.text() + " characters", "shorten the string");
+                    line, "contains a string longer than " + limits.text() + " characters", "shorten the string");
         }
     }
 
@@ -74,7 +77,7 @@ final class Budget {
         if (number.length() > limits.digits()) {
             throw DocumentException.tooLarge(
                     line,
-                    "holds a number of more than " + limits.digits() + " digits",
+                    "contains a number with more than " + limits.digits() + " digits",
                     "put it in quotes if it is not meant as a number");
         }
     }

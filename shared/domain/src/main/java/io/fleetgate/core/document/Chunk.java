@@ -14,7 +14,7 @@ public record Chunk(String text, int line, String afterSeparator) {
         return new Chunk(text.startsWith("\uFEFF") ? text.substring(1) : text, line, afterSeparator);
     }
 
-    /** Whether the text begins as JSON does; it may still turn out to be YAML in flow style. */
+    /** Whether the text looks like JSON. It may still be YAML in flow style. */
     boolean looksLikeJson() {
         int start = afterBlanks(0);
         if (!text.startsWith("{", start)) {
@@ -50,7 +50,7 @@ public record Chunk(String text, int line, String afterSeparator) {
         if (!rest.isEmpty() && !rest.startsWith("#")) {
             throw DocumentException.syntax(
                     Math.max(1, line - 1),
-                    "has text on the line of its separator ---, which kubectl refuses",
+                    "has text after --- on the same line, which kubectl rejects",
                     "move it to the next line");
         }
     }

@@ -23,8 +23,8 @@ final class Identity {
      */
     static List<Problem> problems(ObjectNode object, String path) {
         Identity identity = new Identity(path.isEmpty() ? "" : path + ".");
-        identity.requireText("apiVersion", object.path("apiVersion"), "say which API the object belongs to");
-        identity.requireText("kind", object.path("kind"), "say what kind of object it is");
+        identity.requireText("apiVersion", object.path("apiVersion"), "set the API group and version, such as apps/v1");
+        identity.requireText("kind", object.path("kind"), "set the kind, such as ConfigMap");
         if (!isAdmissionReview(object)) {
             identity.requireName(object.path("metadata"));
         }

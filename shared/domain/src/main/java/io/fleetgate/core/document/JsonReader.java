@@ -103,7 +103,8 @@ final class JsonReader {
         budget.checkNumber(line, token);
         Scalar number = NumberSyntax.json(token);
         if (number == null) {
-            throw new DocumentException(line, Reason.INVALID, "holds a number beyond 64 bits", "put it in quotes");
+            throw new DocumentException(
+                    line, Reason.INVALID, "contains a number that does not fit in 64 bits", "put it in quotes");
         }
         return Located.scalar(number.json().orElseThrow(), line);
     }
@@ -116,13 +117,14 @@ final class JsonReader {
     private DocumentException syntax(JsonProcessingException e) {
         int line = linesBefore + parser.currentLocation().getLineNr();
         if (e instanceof JsonEOFException) {
-            return DocumentException.syntax(line, "is JSON that ends before it is complete", "close what is open");
+            return DocumentException.syntax(
+                    line, "is incomplete JSON", "add the missing closing quote, bracket or brace");
         }
         String words = e.getOriginalMessage();
         boolean quotesInput = words.startsWith("Unrecognized token");
         return DocumentException.syntax(
                 line,
-                "is not JSON: " + (quotesInput ? "a word that is neither true, false nor null" : words),
-                quotesInput ? "put strings in quotes" : "check the commas, quotes and brackets before this place");
+                "is not JSON: " + (quotesInput ? "found an unquoted word other than true, false or null" : words),
+                quotesInput ? "put strings in quotes" : "check the commas, quotes and brackets on this line and above");
     }
 }

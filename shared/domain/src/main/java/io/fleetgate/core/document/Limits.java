@@ -28,7 +28,7 @@ public record Limits(int bytes, int depth, int documents, int values, int copies
 
     public Limits {
         if (Math.min(bytes, Math.min(documents, values)) < 1 || Math.min(copies, Math.min(text, digits)) < 0) {
-            throw new IllegalArgumentException("a limit is below its least value");
+            throw new IllegalArgumentException("a limit is below its minimum");
         }
         if (depth < 1 || depth > MAX_DEPTH) {
             throw new IllegalArgumentException("depth must be between 1 and " + MAX_DEPTH + ", but is " + depth);

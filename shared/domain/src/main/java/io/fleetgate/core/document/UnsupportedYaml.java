@@ -18,7 +18,7 @@ final class UnsupportedYaml {
             } else if (c == 0) {
                 throw DocumentException.syntax(
                         line,
-                        "has the control character U+0000, as binary files and UTF-16 without a byte order mark do",
+                        "has the control character U+0000, so it may be binary, or UTF-16 without a byte order mark",
                         "save it as UTF-8");
             } else if (!isAllowed(c)) {
                 throw DocumentException.syntax(
@@ -38,7 +38,9 @@ final class UnsupportedYaml {
         for (String text : (Iterable<String>) chunk.text().lines()::iterator) {
             if (text.startsWith("%")) {
                 throw DocumentException.syntax(
-                        line, "begins with a directive, which kubectl refuses", "remove the line that begins with %");
+                        line,
+                        "begins with a YAML directive, which kubectl rejects",
+                        "remove the line that begins with %");
             }
             if (!text.isBlank() && !text.startsWith("#")) {
                 return;

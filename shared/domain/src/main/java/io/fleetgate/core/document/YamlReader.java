@@ -137,7 +137,7 @@ final class YamlReader {
     private static void merge(JsonNode source, Lines lines, MappingBuilder into, int line) throws DocumentException {
         if (!(source instanceof ObjectNode object)) {
             throw DocumentException.syntax(
-                    line, "uses << to merge a value that is not a map", "name a map, or a list of maps");
+                    line, "uses << to merge a value that is not a map", "merge a map or a list of maps");
         }
         into.merge(object, lines);
     }

@@ -20,7 +20,7 @@ final class YamlScalars {
         budget.checkText(line, value);
         if (!Utf8.isWellFormed(value)) {
             throw DocumentException.syntax(
-                    line, "has an escape of half a surrogate pair", "write the character itself");
+                    line, "has an escape sequence for an unpaired surrogate", "write the character itself");
         }
         boolean plain = event.getImplicit().canOmitTagInPlainScalar();
         if (plain && NumberSyntax.looksDecimal(value)) {
@@ -37,7 +37,7 @@ final class YamlScalars {
     static JsonNode json(Scalar scalar, int line) throws DocumentException {
         return scalar.json()
                 .orElseThrow(() -> new DocumentException(
-                        line, Reason.INVALID, "holds a number that JSON cannot express", "write a finite number"));
+                        line, Reason.INVALID, "contains a number that JSON cannot represent", "write a finite number"));
     }
 
     static String key(Scalar scalar, int line) throws DocumentException {

@@ -23,18 +23,20 @@ final class YamlSyntax {
         }
         return e.getProblem().contains(NO_TOKEN)
                 ? DocumentException.syntax(
-                        line, "has " + character(e) + " where no value can begin with it", "put the value in quotes")
+                        line,
+                        "has a value that begins with the reserved character " + character(e),
+                        "put the value in quotes")
                 : DocumentException.syntax(
                         line,
                         "is not YAML: " + LINE_END.matcher(e.getProblem()).replaceAll(" ") + context(e, chunk),
                         "check the indentation, colons and quotes on this line and above");
     }
 
-    /** Text that belongs to no document: kubectl reads one document between two separators and drops the rest. */
+    /** Trailing text. kubectl reads one document between two separators and drops the rest. */
     static DocumentException trailing(int line) {
         return DocumentException.syntax(
                 line,
-                "has text after its end, which kubectl would ignore",
+                "has text after the end of the document, which kubectl would ignore",
                 "correct the indentation, or begin a new document with ---");
     }
 
@@ -46,7 +48,7 @@ final class YamlSyntax {
 
     /** An eight-digit escape that SnakeYAML cannot parse as a number. */
     static DocumentException escapeBeyondUnicode(int line) {
-        return DocumentException.syntax(line, "has an escape beyond U+10FFFF", "write the character itself");
+        return DocumentException.syntax(line, "has an escape sequence above U+10FFFF", "write the character itself");
     }
 
     /** The character in quotes, from SnakeYAML's sentence "found character 'x' that …". */

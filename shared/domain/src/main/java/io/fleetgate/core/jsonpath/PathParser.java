@@ -135,8 +135,8 @@ public final class PathParser {
         } catch (NumberFormatException e) {
             // Reported below, like any other text that is not an index.
         }
-        return fail("has " + PrintableText.quoted("[" + inside + "]")
-                + ", which is neither an index, nor a quoted name, nor [*]");
+        return fail(
+                "has " + PrintableText.quoted("[" + inside + "]") + ", which is not an index, a quoted name or [*]");
     }
 
     private char readCharacter() {

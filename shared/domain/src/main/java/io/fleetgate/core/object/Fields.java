@@ -236,8 +236,8 @@ public final class Fields {
         return Problem.warning(
                 path,
                 Reason.INVALID_TYPE,
-                "is the key " + key + ", which is also how YAML reads " + DOUBTFUL_KEYS.get(key),
-                "put the key in quotes if it was one of these");
+                "has the key " + key + ", which YAML also produces from an unquoted " + DOUBTFUL_KEYS.get(key),
+                "if you meant one of those words, put it in quotes");
     }
 
     private static boolean isNull(JsonNode node) {

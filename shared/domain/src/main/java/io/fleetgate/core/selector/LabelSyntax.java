@@ -2,12 +2,12 @@ package io.fleetgate.core.selector;
 
 import io.fleetgate.core.text.DnsSubdomain;
 
-/** What the Kubernetes API accepts as label keys and values. Whole-string checks over ASCII, whatever the locale. */
+/** Validates label keys and values as the Kubernetes API does. The checks do not depend on the locale. */
 public final class LabelSyntax {
     public static final String KEY_RULE =
-            "a label key is [prefix/]name, the name of 1 to 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit";
+            "use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.', and begins and ends with a letter or digit";
     public static final String VALUE_RULE =
-            "a label value has at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit";
+            "use at most 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit";
 
     private LabelSyntax() {}
 
@@ -19,7 +19,7 @@ public final class LabelSyntax {
                 : DnsSubdomain.isValid(key.substring(0, slash)) && isName(key.substring(slash + 1));
     }
 
-    /** Whether it is a label value; the empty string is one. */
+    /** Whether it is a valid label value. The empty string is valid. */
     public static boolean isValue(String value) {
         return value.isEmpty() || isName(value);
     }

@@ -57,7 +57,7 @@ public final class SelectorParser {
         if (!needsValues && !operator.equals("Exists") && !operator.equals("DoesNotExist")) {
             invalid(
                     path + ".operator",
-                    quoted(operator) + " is not a selector operator",
+                    quoted(operator) + " is not a valid selector operator",
                     "use In, NotIn, Exists or DoesNotExist");
         } else if (needsValues && values.isEmpty()) {
             invalid(path + ".values", operator + " needs at least one value", "list the values, or use Exists");
@@ -69,13 +69,13 @@ public final class SelectorParser {
 
     private void checkKey(String key, String path) {
         if (!LabelSyntax.isKey(key)) {
-            invalid(path, quoted(key) + " is not a label key", "correct it: " + LabelSyntax.KEY_RULE);
+            invalid(path, quoted(key) + " is not a valid label key", LabelSyntax.KEY_RULE);
         }
     }
 
     private void checkValue(String value, String path) {
         if (!LabelSyntax.isValue(value)) {
-            invalid(path, quoted(value) + " is not a label value", "correct it: " + LabelSyntax.VALUE_RULE);
+            invalid(path, quoted(value) + " is not a valid label value", LabelSyntax.VALUE_RULE);
         }
     }
 

@@ -21,7 +21,7 @@ public final class UndecidableException extends RuntimeException {
     private static final String RULES_NOT_KNOWN = "RulesNotKnown";
     private static final String CHECK_UNAVAILABLE = "CheckUnavailable";
     private static final String RENDER_TIMEOUT =
-            "a rendering took longer than spec.templatingSettings.renderTimeout of its HAProxyTemplateConfig";
+            "rendering took longer than spec.templatingSettings.renderTimeout of its HAProxyTemplateConfig";
     private static final String LATER = "try again later";
 
     /** Every {@link #reason}. */
@@ -50,7 +50,7 @@ public final class UndecidableException extends RuntimeException {
     public static UndecidableException notKnown(String kind, Completeness completeness) {
         return switch (completeness) {
             case Completeness.NotSynced() ->
-                new UndecidableException(STORE_NOT_SYNCED, "the store has not read every " + kind + " yet", LATER);
+                new UndecidableException(STORE_NOT_SYNCED, "the cache of " + kind + " is not synced yet", LATER);
             case Completeness.ReadFailed(String cause) ->
                 new UndecidableException(STORE_READ_FAILED, "reading " + kind + " failed: " + cause, LATER);
             case Completeness.Complete() -> throw new IllegalArgumentException(kind + " is complete");
@@ -76,7 +76,7 @@ public final class UndecidableException extends RuntimeException {
 
     public static UndecidableException deadlineExceeded() {
         return new UndecidableException(
-                DEADLINE_EXCEEDED, "the decision was not finished in time", "ask for a dry-run, which may take longer");
+                DEADLINE_EXCEEDED, "the request timed out", "use the dry-run service, which has a longer timeout");
     }
 
     /** A config's own timeout expired before the caller's deadline. */
@@ -113,7 +113,8 @@ public final class UndecidableException extends RuntimeException {
     public UndecidableException withoutObjects() {
         return reason.equals(DEADLINE_EXCEEDED)
                 ? this
-                : new UndecidableException(reason, "data that it depends on is unavailable", "ask an administrator");
+                : new UndecidableException(
+                        reason, "data needed for the decision is unavailable", "ask an administrator");
     }
 
     public String fix() {

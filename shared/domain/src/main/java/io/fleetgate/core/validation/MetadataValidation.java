@@ -42,8 +42,6 @@ public final class MetadataValidation {
             Set.of("apiVersion", "kind", "name", "uid", "controller", "blockOwnerDeletion");
     private static final Set<String> STANDARD_FINALIZERS = Set.of("kubernetes", "orphan", "foregroundDeletion");
     private static final Set<String> GROUPS_WITH_PREFIXED_FINALIZERS = Set.of("", "apps");
-    private static final String QUALIFIED_NAME =
-            "write [prefix/]name, the name of 1 to 63 letters, digits, '-', '_' or '.', beginning and ending with a letter or digit";
 
     private final JsonNode metadata;
     private final List<Problem> problems = new ArrayList<>();
@@ -77,7 +75,7 @@ public final class MetadataValidation {
     private void checkLabels() {
         strings("labels").forEach((key, value) -> {
             if (!LabelSyntax.isKey(key)) {
-                invalid(FieldName.below("metadata.labels", key), key, "label key", QUALIFIED_NAME);
+                invalid(FieldName.below("metadata.labels", key), key, "label key", LabelSyntax.KEY_RULE);
             } else if (!LabelSyntax.isValue(value)) {
                 invalid(FieldName.below("metadata.labels", key), value, "label value", LabelSyntax.VALUE_RULE);
             }
@@ -87,7 +85,7 @@ public final class MetadataValidation {
     private void checkAnnotations() {
         for (String key : strings("annotations").keySet()) {
             if (!LabelSyntax.isKey(key.toLowerCase(Locale.ROOT))) {
-                invalid(FieldName.below("metadata.annotations", key), key, "annotation key", QUALIFIED_NAME);
+                invalid(FieldName.below("metadata.annotations", key), key, "annotation key", LabelSyntax.KEY_RULE);
             }
         }
         if (annotationBytes(metadata) > MOST_ANNOTATION_BYTES) {
@@ -107,7 +105,7 @@ public final class MetadataValidation {
             if (!finalizers.get(i).isTextual()) {
                 problems.add(TypeMismatch.problem(path, "a string", finalizers.get(i)));
             } else if (!LabelSyntax.isKey(name)) {
-                invalid(path, name, "finalizer", QUALIFIED_NAME);
+                invalid(path, name, "finalizer", LabelSyntax.KEY_RULE);
             } else if (GROUPS_WITH_PREFIXED_FINALIZERS.contains(kind.group())
                     && !name.contains("/")
                     && !STANDARD_FINALIZERS.contains(name)) {

@@ -49,7 +49,7 @@ final class BuiltInDefaults {
                 && apply.object().document().has("spec")
                 && BuiltInKinds.hasGroup(cause.kind().groupKind().group())
                 && problem.reason() == Reason.RENDERING_REFUSED
-                && problem.message().contains("has no field");
+                && problem.message().contains("undefined field");
         return mayBeDefault
                 ? new Problem(
                         problem.severity(),

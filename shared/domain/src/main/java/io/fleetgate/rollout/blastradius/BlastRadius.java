@@ -88,7 +88,7 @@ public final class BlastRadius {
                         "",
                         Reason.BLAST_RADIUS,
                         "together, the documents undeploy " + largest.phrase()
-                                + (others == 0 ? "" : "; it is not the only such Profile"),
+                                + (others == 0 ? "" : "; other Profiles exceed their limits too"),
                         "admission checks one object at a time, so it will not stop this"));
     }
 
@@ -100,11 +100,14 @@ public final class BlastRadius {
 
     private static Problem problem(ProfileLoss loss, boolean lasts, Change change, String given, String digest) {
         String path = given.isEmpty() ? "" : Approval.PATH;
-        String message =
-                "undeploys " + loss.phrase() + (given.isEmpty() ? "" : "; the approval given is for another loss");
+        String message = "undeploys " + loss.phrase()
+                + (given.isEmpty() ? "" : "; the existing approval is for a different change");
         return (lasts
                         ? Problem.error(
-                                path, Reason.BLAST_RADIUS, message, "take smaller steps, or " + approve(change, digest))
+                                path,
+                                Reason.BLAST_RADIUS,
+                                message,
+                                "split the change into smaller steps, or " + approve(change, digest))
                         : Problem.warning(
                                 path,
                                 Reason.BLAST_RADIUS,
@@ -116,7 +119,7 @@ public final class BlastRadius {
     private static String approve(Change change, String digest) {
         String annotation = Approval.ANNOTATION + ": " + digest;
         return change instanceof Change.Delete
-                ? "approve this loss by the annotation " + annotation + " on the stored object"
-                : "approve this loss by the annotation " + annotation;
+                ? "approve it with the annotation " + annotation + " on the stored object"
+                : "approve it with the annotation " + annotation;
     }
 }

@@ -25,11 +25,11 @@ record ProfileLoss(ObjectKey profile, ObjectKey release, int targets, int limit,
         return new ProfileLoss(profile, release, targets, limit, some);
     }
 
-    /** {@code Release apps/kyverno on 30 of the 40 targets of Profile apps/edge, and 8 is the limit: edge/a, …}. */
+    /** {@code Release apps/kyverno on 30 of the 40 targets of Profile apps/edge, more than the limit of 8: …}. */
     String phrase() {
         return "Release " + release + " on " + undeployed.size() + " of the " + targets + " targets of Profile "
                 + profile
-                + ", and " + limit + " is the limit: "
+                + ", more than the limit of " + limit + ": "
                 + FirstFew.of(undeployed.stream().map(Undeployed::target).toList());
     }
 }

@@ -50,7 +50,7 @@ final class FixSteps {
         return patchRelease(
                 release,
                 patch -> patch.putObject("spec").put("uniqueName", uniqueName),
-                "set spec.uniqueName of Release " + release + ", such as " + uniqueName);
+                "set spec.uniqueName of Release " + release + ", for example to " + uniqueName);
     }
 
     static FixStep deleteBinding(ObjectKey binding) {
@@ -89,7 +89,7 @@ final class FixSteps {
                 SolarKinds.REFERENCE_GRANT,
                 key,
                 document,
-                "create a ReferenceGrant in namespace " + toNamespace + " from " + from.name() + " of namespace "
+                "create a ReferenceGrant in namespace " + toNamespace + " from " + from.name() + " in namespace "
                         + fromNamespace + " to " + to.name());
     }
 

@@ -149,10 +149,10 @@ public record PlacementSummary(
 
     private static String note(FleetObject<ProfileSpec> profile) {
         if (profile.isTerminating()) {
-            return "it is being deleted, and its bindings with it";
+            return "it is being deleted together with its bindings";
         }
         if (ProfileSelection.release(profile).name().isEmpty()) {
-            return "it names no release in spec.releaseRef.name, so it binds nothing";
+            return "its spec.releaseRef.name is empty, so it creates no bindings";
         }
         return FilterParser.parse(profile.spec()) instanceof ParsedFilter.Invalid(var problems)
                 ? "its selector is invalid, so it keeps its bindings and creates no new ones: "

@@ -26,13 +26,14 @@ public final class SuggestedFixes {
         if (running.isPresent()) {
             return new SuggestedFix(
                     List.of(),
-                    "Release " + rejection.release() + " is accepted by binding "
-                            + running.get().binding() + " already");
+                    "Release " + rejection.release() + " is already accepted through binding "
+                            + running.get().binding());
         }
         if (lostToSameRelease(rejection)) {
             return new SuggestedFix(
                     List.of(),
-                    "binding " + rejection.by().orElseThrow() + " of the same release comes first; fix that one");
+                    "binding " + rejection.by().orElseThrow()
+                            + " of the same Release takes precedence; fix that binding");
         }
         List<VerifiedFix> fixes =
                 new FixSearch(fleet, resolution.target(), rejection.binding()).search(resolution, rejection);
@@ -54,15 +55,17 @@ public final class SuggestedFixes {
                 rejection.release().name().isEmpty()
                         ? "name a Release in spec.releaseRef.name"
                         : "create Release " + rejection.release()
-                                + "; its priority, labels and anti-affinity then decide";
+                                + "; whether it is deployed then depends on its priority, labels and anti-affinity";
             case COMPONENT_VERSION_NOT_FOUND ->
-                fixes.isEmpty() ? "create the ComponentVersion; the component that it names then decides" : "";
+                fixes.isEmpty()
+                        ? "create the ComponentVersion; whether the Release is deployed then depends on the Component that it refers to"
+                        : "";
             case INVALID_ANTI_AFFINITY, TARGET_NOT_GRANTED, COMPONENT_VERSION_NOT_GRANTED, NO_UNIQUE_NAME ->
                 fixes.isEmpty() ? "no fix was found" : "";
         };
     }
 
-    /** Explains why no priority is enough, because raising it is the first thing that users try. */
+    /** Explains why raising the priority does not help, because users try that first. */
     private String aboutPriority(Rejection rejection, List<VerifiedFix> fixes) {
         Candidate loser = rejection.candidate().orElseThrow();
         if (new PrioritySearch(resolution.candidates(), fleet.policy().fallback(), loser)

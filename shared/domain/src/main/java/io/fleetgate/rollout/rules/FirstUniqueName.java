@@ -29,16 +29,16 @@ final class FirstUniqueName {
             problems.accept(Problem.warning(
                     PATH,
                     Reason.IDENTITY_MOVES,
-                    "moves the identity on targets from " + PrintableText.quoted(effective) + " to "
-                            + PrintableText.quoted(name) + ": the release is uninstalled and reinstalled",
-                    "use " + PrintableText.quoted(effective) + " to keep what is deployed"));
+                    "changes the effective unique name from " + PrintableText.quoted(effective) + " to "
+                            + PrintableText.quoted(name) + ", so the release is uninstalled and reinstalled",
+                    "use " + PrintableText.quoted(effective) + " to keep the installed release"));
         }
         if (!DnsLabel.isValid(name)) {
             problems.accept(Problem.warning(
                     PATH,
                     Reason.INVALID,
-                    PrintableText.quoted(name) + " cannot be the name of an object on a target",
-                    "choose a DNS label: it can never be changed again"));
+                    PrintableText.quoted(name) + " is not a valid name for objects on targets",
+                    "choose a DNS label, because the field is immutable once set"));
         }
     }
 
@@ -49,10 +49,11 @@ final class FirstUniqueName {
             new CelRule(
                     unlessFirst + CelRule.before(CelRule.text("status.effectiveUniqueName")) + " in ['', string(" + name
                             + ")]",
-                    PATH + ": moves the identity on targets; use status.effectiveUniqueName to keep what is deployed"),
+                    PATH
+                            + ": changes the effective unique name; use the value of status.effectiveUniqueName to keep the installed release"),
             new CelRule(
                     unlessFirst + name + CelRule.IS_DNS_LABEL,
-                    PATH + ": cannot be the name of an object on a target; choose a DNS label")
+                    PATH + ": is not a valid name for objects on targets; choose a DNS label")
         };
     }
 }

@@ -56,7 +56,7 @@ final class GrantRules {
             warnings.accept(Problem.warning(
                     path,
                     Reason.NO_EFFECT,
-                    "group and kind name nothing that refers or is referred to here",
+                    "group and kind match no kind that a ReferenceGrant applies to",
                     "write them exactly, without wildcards, such as " + SolarKinds.GROUP + " and Target"));
         }
     }
@@ -72,6 +72,6 @@ final class GrantRules {
                 "$.?%s.orValue([]).all(i, entry, entry.?group.orValue('') == '%s' && entry.?kind.orValue('') in %s || $old.?%s[?i] == optional.of(entry))"
                         .formatted(list, SolarKinds.GROUP, kinds, list),
                 list
-                        + ": group and kind name nothing that refers or is referred to here; write them exactly, without wildcards");
+                        + ": group and kind match no kind that a ReferenceGrant applies to; write them exactly, without wildcards");
     }
 }

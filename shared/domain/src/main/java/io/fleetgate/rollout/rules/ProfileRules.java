@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 final class ProfileRules {
     private static final CelRule RELEASE = CelRule.of(
             CelRule.text("spec.releaseRef.name") + " != ''",
-            "names no release, so the Profile binds nothing; name the Release to roll out",
+            "is empty, so the Profile creates no bindings; name the Release to roll out",
             "spec.releaseRef.name");
     private static final CelRule SELECTION = CelRule.of(
             "$.?spec.targetSelector.matchLabels.orValue({}).size() + $.?spec.targetSelector.matchExpressions.orValue([]).size() > 0"
                     + " || $.?spec.targetVersions.orValue([]).size() > 0 || $.?spec.rollout.hasValue()",
-            "selects every target in reach",
+            "selects every Target that the Profile can access",
             "spec.targetSelector");
 
     private ProfileRules() {}
@@ -51,7 +51,7 @@ final class ProfileRules {
             warnings.accept(Problem.warning(
                     "spec.releaseRef.name",
                     Reason.NO_EFFECT,
-                    "names no release, so the Profile binds nothing",
+                    "is empty, so the Profile creates no bindings",
                     "name the Release to roll out"));
         }
     }
@@ -61,8 +61,8 @@ final class ProfileRules {
             warnings.accept(Problem.warning(
                     "spec.targetSelector",
                     Reason.SELECTS_EVERYTHING,
-                    "selects every target in reach, "
-                            + SelectedTargets.of(overlay, profile, filter).count(_ -> true) + " now"));
+                    "selects every Target that the Profile can access, currently "
+                            + SelectedTargets.of(overlay, profile, filter).count(_ -> true)));
         }
     }
 }

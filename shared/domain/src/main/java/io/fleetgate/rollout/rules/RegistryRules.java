@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 final class RegistryRules {
     private static final CelRule FLAVOR = CelRule.of(
             CelRule.text("spec.webhookPath") + " == '' || " + CelRule.text("spec.flavor") + " != ''",
-            "must be set because spec.webhookPath is; name the registry's flavor, such as zot, or remove webhookPath",
+            "is required when spec.webhookPath is set; name the registry's flavor, such as zot, or remove webhookPath",
             "spec.flavor");
     private static final CelRule INTERVAL = CelRule.of(
             "%1$s == '' || %1$s.matches('^[+]?(([0-9]+([.][0-9]*)?|[.][0-9]+)([numµμ]?s|m|h))+$') && duration(%1$s) > duration('0s')"
@@ -31,7 +31,7 @@ final class RegistryRules {
             "spec.scanInterval");
     private static final CelRule HOSTNAME = CelRule.of(
             "!" + CelRule.text("spec.hostname") + ".contains('@')",
-            "carries a user name or a password; write the host alone",
+            "contains a user name or a password; remove the credentials",
             "spec.hostname");
 
     private RegistryRules() {}
@@ -50,7 +50,7 @@ final class RegistryRules {
             problems.accept(Problem.error(
                     "spec.flavor",
                     Reason.REQUIRED,
-                    "must be set because spec.webhookPath is",
+                    "is required when spec.webhookPath is set",
                     "name the registry's flavor, such as zot, or remove webhookPath"));
         }
     }
@@ -61,8 +61,8 @@ final class RegistryRules {
             problems.accept(Problem.error(
                     "spec.hostname",
                     Reason.INVALID,
-                    "carries a user name or a password, which any reader of the Registry can see; no chart is pushed to it",
-                    "write the host alone, and put the credentials into the Secret that spec.solarSecretRef names"));
+                    "contains a user name or a password, which any reader of the Registry can see; no chart is pushed to it",
+                    "remove the credentials, and put them into the Secret that spec.solarSecretRef names"));
         }
     }
 

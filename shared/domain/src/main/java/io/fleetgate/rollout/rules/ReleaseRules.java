@@ -21,7 +21,7 @@ final class ReleaseRules {
     private static final String KEEP = "keep the value, or create another Release";
     private static final CelRule CREATED_NAME = new CelRule(
             CelRule.text(UNIQUE_NAME) + " == '' || " + CelRule.text(UNIQUE_NAME) + CelRule.IS_DNS_LABEL,
-            UNIQUE_NAME + ": cannot be the name of an object on a target; " + USE_A_LABEL);
+            UNIQUE_NAME + ": is not a valid name for objects on targets; " + USE_A_LABEL);
     private static final CelRule NAME_STAYS = new CelRule(
             CelRule.before(CelRule.text(UNIQUE_NAME)) + " == '' || " + CelRule.isUnchanged(UNIQUE_NAME),
             UNIQUE_NAME + ": is immutable once set; " + KEEP);
@@ -62,7 +62,7 @@ final class ReleaseRules {
             problems.accept(Problem.error(
                     UNIQUE_NAME,
                     Reason.INVALID,
-                    PrintableText.quoted(uniqueName) + " cannot be the name of an object on a target",
+                    PrintableText.quoted(uniqueName) + " is not a valid name for objects on targets",
                     USE_A_LABEL));
         }
     }

@@ -21,21 +21,23 @@ final class SelectorCelRules {
         return new CelRule[] {
             new CelRule(
                     everyLabel + isKey("key") + ") || " + CelRule.isUnchanged(labels),
-                    labels + ": has what is not a label key; correct it"),
+                    labels
+                            + ": has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"),
             new CelRule(
                     everyLabel + isValue("value") + " || $old.?" + labels + "[?key] == optional.of(value))",
-                    labels + ": has what is not a label value; correct it"),
+                    labels + ": has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"),
             new CelRule(
                     every + isKey("entry.?key.orValue('')") + " || " + stays.apply("key") + ")",
-                    expressions + ": has what is not a label key; correct it"),
+                    expressions
+                            + ": has an invalid label key; use [prefix/]name, where name has 1 to 63 letters, digits, '-', '_' or '.'"),
             new CelRule(
                     every + "entry.?values.orValue([]).all(j, value, " + isValue("value") + " || " + old
                             + ".?values[?j] == optional.of(value)))",
-                    expressions + ": has what is not a label value; correct it"),
+                    expressions + ": has an invalid label value; use at most 63 letters, digits, '-', '_' or '.'"),
             new CelRule(
                     every + operator + " in ['In', 'NotIn', 'Exists', 'DoesNotExist'] || " + stays.apply("operator")
                             + ")",
-                    expressions + ": has what is not a selector operator; use In, NotIn, Exists or DoesNotExist"),
+                    expressions + ": has an invalid selector operator; use In, NotIn, Exists or DoesNotExist"),
             new CelRule(
                     every + "!(" + operator
                             + " in (entry.?values.orValue([]).size() == 0 ? ['In', 'NotIn'] : ['Exists', 'DoesNotExist'])) || "

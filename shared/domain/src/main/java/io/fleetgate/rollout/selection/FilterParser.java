@@ -76,8 +76,8 @@ public final class FilterParser {
                 error(
                         path + ".key",
                         Reason.INVALID,
-                        quoted(range.key()) + " is not a label key",
-                        "correct it: " + LabelSyntax.KEY_RULE);
+                        quoted(range.key()) + " is not a valid label key",
+                        LabelSyntax.KEY_RULE);
             } else if (!keys.add(range.key())) {
                 error(
                         path + ".key",

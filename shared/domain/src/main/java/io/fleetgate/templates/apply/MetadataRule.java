@@ -56,8 +56,8 @@ public final class MetadataRule {
                 : Optional.of(Problem.error(
                         "metadata.ownerReferences",
                         Reason.CONTRADICTION,
-                        "would delete the object with its owners, regardless of " + ApplyMetadata.PRUNE,
-                        "leave one of the two out"));
+                        "would let the garbage collector delete the object, regardless of " + ApplyMetadata.PRUNE,
+                        "remove the owner references or the annotation"));
     }
 
     private static boolean isApiVersion(String text) {
@@ -91,6 +91,6 @@ public final class MetadataRule {
                         FieldName.below("metadata.annotations", annotation),
                         Reason.INVALID,
                         "must be one of " + String.join(", ", words),
-                        "correct it or leave it out"));
+                        "correct or remove the annotation"));
     }
 }

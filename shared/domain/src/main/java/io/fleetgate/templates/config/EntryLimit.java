@@ -18,8 +18,8 @@ public final class EntryLimit {
                 : Optional.of(Problem.error(
                         "spec",
                         Reason.TOO_LARGE,
-                        "has " + entries + " templates to render, past the limit of " + MAX_ENTRIES,
-                        "render several objects by one template, or split the config"));
+                        "has " + entries + " templates to render, more than the limit of " + MAX_ENTRIES,
+                        "render several objects from one template, or split the config"));
     }
 
     private static int count(HAProxyTemplateConfigSpec spec) {

@@ -101,7 +101,7 @@ final class TemplateSources {
             problems.add(Problem.error(
                     path,
                     Reason.DUPLICATE,
-                    "has the name of the template at " + taken,
+                    "has the same name as the template at " + taken,
                     "rename one of them: template names must be unique within a config"));
         }
     }

@@ -60,7 +60,7 @@ final class SectionNames {
                 report(line, "\"" + section.word() + "\" needs a name");
             }
         } else if (section.needsName() && !isName(name)) {
-            report(line, "a name has only letters, digits and - _ . :");
+            report(line, "a name may contain only letters, digits and - _ . :");
         } else {
             take(section, name, line);
         }
@@ -73,7 +73,7 @@ final class SectionNames {
             case PROXY -> takeForProxy(section, name, line.number());
         };
         if (earlier != null) {
-            repeated.add(ProxyFiles.CONFIG, line, "the name is taken by line " + earlier);
+            repeated.add(ProxyFiles.CONFIG, line, "the name is already used on line " + earlier);
         }
     }
 

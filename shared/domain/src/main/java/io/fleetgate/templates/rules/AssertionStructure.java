@@ -39,14 +39,17 @@ final class AssertionStructure {
                 FieldProblems.requireSet(assertion.pattern(), path + ".pattern", problems);
                 if (!WHOLE_NUMBER.matcher(assertion.expected()).matches()) {
                     problems.accept(FieldProblems.invalid(
-                            path + ".expected", "is not a number of matches", "write a whole number in quotes"));
+                            path + ".expected", "is not a valid match count", "write a whole number in quotes"));
                 }
             }
             case "jsonpath" -> FieldProblems.requireSet(assertion.jsonpath(), path + ".jsonpath", problems);
             case "match_order" -> {
                 if (assertion.patterns().isEmpty()) {
                     problems.accept(Problem.error(
-                            path + ".patterns", Reason.REQUIRED, "is empty", "list what must occur, in order"));
+                            path + ".patterns",
+                            Reason.REQUIRED,
+                            "is empty",
+                            "list the patterns in the order in which they must match"));
                 }
             }
             default -> {} // other types need no fields, and unknown types were reported above

@@ -33,7 +33,7 @@ public final class ConfigStructure {
                     "spec",
                     Reason.REQUIRED,
                     "neither watches nor renders anything",
-                    "write watchedResources, k8sResources or haproxyConfig"));
+                    "set watchedResources, k8sResources or haproxyConfig"));
         }
     }
 }

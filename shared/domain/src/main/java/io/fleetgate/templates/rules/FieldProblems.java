@@ -21,7 +21,7 @@ final class FieldProblems {
         if (!allowed.contains(value)) {
             problems.accept(invalid(
                     path,
-                    PrintableText.quoted(value) + " is not known here",
+                    PrintableText.quoted(value) + " is not a supported value",
                     "write one of " + String.join(", ", allowed)));
         }
     }

@@ -50,7 +50,7 @@ final class ProxySettings {
                 problems.accept(FieldProblems.invalid(
                         FieldName.below("spec.podSelector.matchLabels", key),
                         "has an empty value",
-                        "write one, or remove the label"));
+                        "set a value, or remove the label"));
             }
         });
     }
@@ -69,7 +69,7 @@ final class ProxySettings {
             problems.accept(FieldProblems.invalid(
                     "spec.controller.leaderElection." + name,
                     "must be longer than " + other,
-                    "make it longer, or " + other + " shorter"));
+                    "increase it, or decrease " + other));
         }
     }
 

@@ -51,8 +51,8 @@ final class TestStructure {
         }
         TemplateStructure.requireObject(test.extraContext(), path + ".extraContext", problems);
         if (test.assertions().isEmpty() && !name.equals(ValidationTests.GLOBAL)) {
-            problems.accept(Problem.error(
-                    path + ".assertions", Reason.REQUIRED, "asserts nothing", "write at least one assertion"));
+            problems.accept(
+                    Problem.error(path + ".assertions", Reason.REQUIRED, "is empty", "write at least one assertion"));
         }
         for (int i = 0; i < test.assertions().size(); i++) {
             AssertionStructure.check(test.assertions().get(i), path + ".assertions[" + i + "]", problems);

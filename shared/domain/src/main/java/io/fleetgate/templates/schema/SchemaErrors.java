@@ -57,7 +57,7 @@ final class SchemaErrors {
                         "is not a field of " + kind.label(),
                         "remove it or correct its name");
             case "required" ->
-                Problem.error(below(path, error.getProperty()), Reason.REQUIRED, "is missing", "write it");
+                Problem.error(below(path, error.getProperty()), Reason.REQUIRED, "is missing", "add the field");
             case "type" -> wrongType(path, TYPES.getOrDefault(String.valueOf(arguments[1]), "of another type"), error);
             case ScalarType.NAME ->
                 wrongType(
@@ -81,7 +81,7 @@ final class SchemaErrors {
             case "maxLength" -> invalid(path, "must have at most " + arguments[0] + " characters", error);
             case "minItems", "minProperties" -> invalid(path, "must have at least " + arguments[0] + " entries", error);
             case "maxItems", "maxProperties" -> invalid(path, "must have at most " + arguments[0] + " entries", error);
-            default -> invalid(path, "is not what the schema of " + kind.label() + " allows here", error);
+            default -> invalid(path, "does not match the schema of " + kind.label(), error);
         };
     }
 

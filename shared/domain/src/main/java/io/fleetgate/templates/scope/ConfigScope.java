@@ -83,7 +83,7 @@ public final class ConfigScope {
                         FieldName.below("spec.watchedResources", watch.store()),
                         Reason.NOT_PERMITTED,
                         watch.resource() + " cannot be watched from namespace " + namespace,
-                        "move the config to a trusted namespace, or watch something else"));
+                        "move the config to a trusted namespace, or watch a different resource"));
             }
         }
         return problems;
@@ -110,8 +110,9 @@ public final class ConfigScope {
         String where = objectNamespace.equals(NO_NAMESPACE) ? "no namespace" : "namespace " + objectNamespace;
         return Optional.of(notPermitted(
                 "metadata.namespace",
-                "a config of namespace " + namespace + " cannot write into " + where,
-                "write namespace " + namespace + ", or ask the Fleetgate administrator to grant the other"));
+                "a config in namespace " + namespace + " cannot write into " + where,
+                "use namespace " + namespace
+                        + ", or ask the Fleetgate administrator for access to the other namespace"));
     }
 
     /**
@@ -136,7 +137,7 @@ public final class ConfigScope {
                 Optional.of(Problem.error(
                         "kind",
                         Reason.UNKNOWN_KIND,
-                        "the API server serves no " + PrintableText.quoted(groupKind.kind()) + " in "
+                        "the API server does not serve " + PrintableText.quoted(groupKind.kind()) + " in "
                                 + PrintableText.quoted(apiVersion),
                         "correct apiVersion or kind, or install the CRD first"));
         };
@@ -145,8 +146,8 @@ public final class ConfigScope {
     private Problem clusterScoped(GroupKind groupKind) {
         return notPermitted(
                 "metadata.namespace",
-                groupKind.kind() + " is cluster-scoped, so a config of namespace " + namespace
-                        + " cannot write it, whatever namespace it names",
+                groupKind.kind() + " is cluster-scoped, so a config in namespace " + namespace
+                        + " cannot write it, even with metadata.namespace set",
                 "render a namespaced kind, or move the config to a trusted namespace that may write anywhere");
     }
 

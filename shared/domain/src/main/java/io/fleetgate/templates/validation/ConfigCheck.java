@@ -40,7 +40,7 @@ public final class ConfigCheck {
     public static final String HAPROXY_CONFIG = "spec.haproxyConfig";
 
     private static final String REFUSED =
-            HAPROXY_CONFIG + " renders what HAProxy does not accept, checked without HAProxy: ";
+            HAPROXY_CONFIG + " renders a configuration that fails the built-in syntax check: ";
 
     private final ConfigRenderer renderer;
     private final SchemaRule schema;
@@ -96,14 +96,14 @@ public final class ConfigCheck {
             unvalidated.add(Problem.warning(
                     "spec.k8sResources",
                     Reason.NOT_COMPUTED,
-                    "not all of what it renders was checked: " + FirstFew.of(objects)));
+                    "some rendered objects were not fully validated: " + FirstFew.of(objects)));
         }
         if (valid.rendered().main().isPresent() && proxy.equals(HaproxyValidator.NONE)) {
             unvalidated.add(Problem.warning(
                     HAPROXY_CONFIG,
                     Reason.NOT_COMPUTED,
-                    "HAProxy was not asked: sections, quotes and names were checked",
-                    "name an HAProxy with --haproxy-binary"));
+                    "was not validated with HAProxy: only sections, quotes and names were checked",
+                    "set --haproxy-binary to an HAProxy executable"));
         }
         return unvalidated;
     }
@@ -206,7 +206,7 @@ public final class ConfigCheck {
         if (error.fault() == io.fleetgate.templates.engine.error.TemplateErrorType.FAILED) {
             return RenderError.ofFailCall(error.message());
         }
-        String chain = error.chain().stream().map(ConfigCheck::place).collect(Collectors.joining(", in it "));
+        String chain = error.chain().stream().map(ConfigCheck::place).collect(Collectors.joining(", then "));
         return RenderError.inTemplate(entry.path() + " of HAProxyTemplateConfig " + config.key()
                 + " cannot be rendered: " + chain + ": " + error.message());
     }

@@ -19,13 +19,16 @@ final class HaproxyFailure {
         return switch (verdict) {
             case ExternalVerdict.Accepted() -> Optional.empty();
             case ExternalVerdict.Rejected(List<ProxyProblem> problems) ->
-                failure(Phase.SEMANTIC, "spec.haproxyConfig renders what HAProxy does not accept: ", problems);
+                failure(Phase.SEMANTIC, "spec.haproxyConfig renders a configuration that HAProxy rejects: ", problems);
             case ExternalVerdict.Refused(List<ProxyProblem> hazards) ->
-                failure(Phase.SYNTAX, "spec.haproxyConfig renders what HAProxy is not given to check: ", hazards);
+                failure(
+                        Phase.SYNTAX,
+                        "spec.haproxyConfig renders a configuration that is unsafe to check with HAProxy: ",
+                        hazards);
             case ExternalVerdict.OutOfTime() -> throw UndecidableException.deadlineExceeded();
             case ExternalVerdict.Unavailable(String reason) -> throw UndecidableException.notAnswered(reason);
             case ExternalVerdict.Missing() ->
-                throw UndecidableException.notAnswered("no HAProxy is configured, and one is required");
+                throw UndecidableException.notAnswered("an HAProxy binary is required, but none is configured");
         };
     }
 

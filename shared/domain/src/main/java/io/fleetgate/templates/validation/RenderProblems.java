@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 
 /** Converts a render verdict to problems for the caller who makes the change. */
 public final class RenderProblems {
-    private static final String ASK_FOR_DRY_RUN = "ask for a dry-run, which may take longer";
+    private static final String ASK_FOR_DRY_RUN = "use the dry-run service, which has a longer timeout";
 
     private static final Problem REFUSED = Problem.error(
             "",
@@ -19,7 +19,10 @@ public final class RenderProblems {
             ASK_FOR_DRY_RUN);
 
     private static final Problem NOT_VALIDATED = Problem.warning(
-            "", Reason.NOT_COMPUTED, "not all of what it renders was checked, and there was no time to say what", "");
+            "",
+            Reason.NOT_COMPUTED,
+            "some rendered output was not validated; the details could not be redacted in time",
+            "");
 
     private RenderProblems() {}
 

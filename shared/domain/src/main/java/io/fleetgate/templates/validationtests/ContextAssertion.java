@@ -39,12 +39,13 @@ final class ContextAssertion {
                 .filter(node -> !node.isNull())
                 .toList();
         if (found.isEmpty()) {
-            return Optional.of("nothing is at " + assertion.jsonpath());
+            return Optional.of("no value found at " + assertion.jsonpath());
         }
         String text = text(found.getFirst());
         return assertion.expected().isEmpty() || assertion.expected().equals(text)
                 ? Optional.empty()
-                : Optional.of("at " + assertion.jsonpath() + " is " + text + " instead of " + assertion.expected());
+                : Optional.of(
+                        "the value at " + assertion.jsonpath() + " is " + text + " instead of " + assertion.expected());
     }
 
     private ObjectNode context() {

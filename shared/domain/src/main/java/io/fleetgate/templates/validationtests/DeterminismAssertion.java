@@ -17,7 +17,8 @@ final class DeterminismAssertion {
         Map<String, String> before = texts(first);
         Map<String, String> after = texts(second);
         if (!before.keySet().equals(after.keySet())) {
-            return Optional.of("renders " + after.keySet() + " the second time, after " + before.keySet());
+            return Optional.of(
+                    "the second render produced " + after.keySet() + ", but the first produced " + before.keySet());
         }
         return before.entrySet().stream()
                 .filter(text -> !text.getValue().equals(after.get(text.getKey())))

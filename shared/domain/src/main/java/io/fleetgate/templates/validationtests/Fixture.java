@@ -31,7 +31,7 @@ final class Fixture {
         for (ObjectPath path : watch.indexBy()) {
             if (path.find(object).isEmpty()) {
                 throw new FixtureException(
-                        "fixture " + place + " has no value at a path of indexBy, so no lookup finds it");
+                        "fixture " + place + " has no value for one of the indexBy paths, so lookups cannot find it");
             }
         }
         return object;

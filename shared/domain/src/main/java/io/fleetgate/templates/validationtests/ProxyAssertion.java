@@ -21,16 +21,19 @@ final class ProxyAssertion {
             return result(
                     Outcome.NOT_VALIDATED,
                     assertion,
-                    "sections, quotes and names are right; no HAProxy is configured to check more");
+                    "only sections, quotes and names were checked, because no HAProxy binary is configured");
         }
         return switch (verdict.get()) {
             case ExternalVerdict.Accepted() -> result(Outcome.PASSED, assertion, "");
             case ExternalVerdict.Rejected(List<ProxyProblem> problems) ->
                 result(Outcome.FAILED, assertion, ProblemReport.of(problems, files));
             case ExternalVerdict.Refused(List<ProxyProblem> hazards) ->
-                result(Outcome.FAILED, assertion, "HAProxy was not asked\n" + ProblemReport.of(hazards, files));
+                result(
+                        Outcome.FAILED,
+                        assertion,
+                        "the configuration is unsafe to check with HAProxy\n" + ProblemReport.of(hazards, files));
             case ExternalVerdict.Missing() ->
-                result(Outcome.FAILED, assertion, "no HAProxy is configured, and one is required");
+                result(Outcome.FAILED, assertion, "an HAProxy binary is required, but none is configured");
             case ExternalVerdict.OutOfTime() -> throw UndecidableException.deadlineExceeded();
             case ExternalVerdict.Unavailable(String reason) -> result(Outcome.NOT_EXECUTED, assertion, reason);
         };

@@ -47,7 +47,7 @@ final class SearchPattern {
         try {
             return search.apply(new Meter(LIMITS, outOfTime));
         } catch (TemplateException stop) {
-            throw new InvalidAssertionException("pattern " + pattern + " " + stop.text());
+            throw new InvalidAssertionException("pattern " + pattern + ": " + stop.text());
         } catch (DeadlineExceededException e) {
             throw UndecidableException.deadlineExceeded();
         }

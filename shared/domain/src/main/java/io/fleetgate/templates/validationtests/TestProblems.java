@@ -73,11 +73,12 @@ public final class TestProblems {
                     PATH, Reason.TESTS_FAILED, failureMessage(fresh, proposed), "fix the template or the test"));
         }
         if (!old.isEmpty()) {
-            problems.add(Problem.warning(PATH, Reason.TESTS_FAILED, "as before, " + failureMessage(old, proposed)));
+            problems.add(Problem.warning(
+                    PATH, Reason.TESTS_FAILED, "with or without this change, " + failureMessage(old, proposed)));
         }
         proposed.warning()
-                .ifPresent(warning -> problems.add(
-                        Problem.warning(PATH, Reason.NOT_COMPUTED, warning, "name an HAProxy with --haproxy-binary")));
+                .ifPresent(warning -> problems.add(Problem.warning(
+                        PATH, Reason.NOT_COMPUTED, warning, "set --haproxy-binary to an HAProxy executable")));
         return problems;
     }
 

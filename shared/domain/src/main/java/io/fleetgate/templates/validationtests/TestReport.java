@@ -80,6 +80,6 @@ public record TestReport(List<TestResult> tests) {
         return notValidated == 0
                 ? Optional.empty()
                 : Optional.of(notValidated + (notValidated == 1 ? " assertion was" : " assertions were")
-                        + " not checked: haproxy_valid needs an HAProxy, and none is configured");
+                        + " not checked: haproxy_valid needs an HAProxy binary, and none is configured");
     }
 }

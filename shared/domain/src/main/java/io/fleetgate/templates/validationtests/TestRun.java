@@ -93,22 +93,22 @@ final class TestRun {
                 ? Optional.of(renderError()).filter(error -> !error.isEmpty())
                 : new RenderedTargets(rendered()).find(target);
         String absent = target.equals(RENDERING_ERROR)
-                ? "nothing is wrong with what is rendered"
-                : "nothing is rendered as " + target;
+                ? "expected a rendering error, but rendering succeeded"
+                : "the config does not render " + target;
         return result(assertion, target, text.isPresent() ? texts.failure(assertion, text.get()) : Optional.of(absent));
     }
 
     private AssertionResult haproxyValid(Assertion assertion) {
         return RenderedFiles.of(config, rendered())
                 .map(files -> ProxyAssertion.validate(assertion, files, proxy))
-                .orElseThrow(() -> new InvalidAssertionException("the config renders no " + EntryPoint.MAIN));
+                .orElseThrow(() -> new InvalidAssertionException("the config does not render " + EntryPoint.MAIN));
     }
 
     private Optional<String> repetition() {
         RenderedConfig first = rendered();
         return check.check(config, input, Manifests.NONE) instanceof CheckResult.Valid second
                 ? DeterminismAssertion.difference(first, second.rendered())
-                : Optional.of("the second rendering fails");
+                : Optional.of("the second render failed");
     }
 
     private RenderedConfig rendered() {

@@ -20,16 +20,18 @@ final class TextAssertion {
     Optional<String> failure(Assertion assertion, String text) {
         return switch (assertion.type()) {
             case "contains" ->
-                failure(search.first(assertion.pattern(), text).isPresent(), "nothing matches " + assertion.pattern());
+                failure(search.first(assertion.pattern(), text).isPresent(), "no match for " + assertion.pattern());
             case "not_contains" ->
-                failure(search.first(assertion.pattern(), text).isEmpty(), "something matches " + assertion.pattern());
+                failure(
+                        search.first(assertion.pattern(), text).isEmpty(),
+                        "unexpected match for " + assertion.pattern());
             case "match_count" -> matchCount(assertion, text);
             case "equals" ->
                 failure(
                         text.equals(assertion.expected()),
                         "is " + shown(text) + " instead of " + shown(assertion.expected()));
             case "match_order" -> matchOrder(assertion.patterns(), text);
-            default -> throw new InvalidAssertionException("there are no assertions of type " + assertion.type());
+            default -> throw new InvalidAssertionException("unknown assertion type " + assertion.type());
         };
     }
 
@@ -55,11 +57,11 @@ final class TextAssertion {
         for (int i = 0; i < patterns.size(); i++) {
             OptionalInt found = search.first(patterns.get(i), text);
             if (found.isEmpty()) {
-                return Optional.of("nothing matches pattern " + (i + 1) + ", " + patterns.get(i));
+                return Optional.of("no match for pattern " + (i + 1) + ", " + patterns.get(i));
             }
             if (found.getAsInt() < before) {
                 return Optional.of("pattern " + (i + 1) + ", " + patterns.get(i)
-                        + ", matches before the one before it, " + patterns.get(i - 1));
+                        + ", matches earlier than the previous pattern, " + patterns.get(i - 1));
             }
             before = found.getAsInt();
         }

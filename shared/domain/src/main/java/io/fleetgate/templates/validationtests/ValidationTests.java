@@ -79,7 +79,7 @@ public final class ValidationTests {
         ValidationTest test = test(name);
         try {
             if (test.assertions().isEmpty()) {
-                return TestResult.failed(name, test.description(), "asserts nothing");
+                return TestResult.failed(name, test.description(), "has no assertions");
             }
             return new TestRun(config, input(name), check, outOfTime::getAsBoolean, proxy).run(name, test);
         } catch (FixtureException e) {

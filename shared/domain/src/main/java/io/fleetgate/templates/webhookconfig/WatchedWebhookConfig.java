@@ -84,7 +84,7 @@ public final class WatchedWebhookConfig {
         List<ValidatedEntry> served = new ArrayList<>();
         for (ValidatedEntry entry : entries) {
             if (missing.contains(entry.resource())) {
-                omissions.add(entry.without("the API server serves no " + entry.resource()));
+                omissions.add(entry.without("the API server does not serve " + entry.resource()));
             } else {
                 served.add(entry);
             }
@@ -98,8 +98,8 @@ public final class WatchedWebhookConfig {
         if (entry.coverage() instanceof ValidatedNamespaces.Within
                 && !resources.contains(entry.resource())
                 && resources.size() == MAX_RESOURCES) {
-            omissions.add(entry.without("the configs of namespace " + entry.namespace() + " validate " + MAX_RESOURCES
-                    + " resources already"));
+            omissions.add(entry.without("the configs in namespace " + entry.namespace()
+                    + " already validate the maximum of " + MAX_RESOURCES + " resources"));
         } else if (limits.tryAdd(entry.resource(), entry.coverage())) {
             resources.add(entry.resource());
         } else {

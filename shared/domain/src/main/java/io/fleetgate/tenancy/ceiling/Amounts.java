@@ -38,7 +38,7 @@ final class Amounts {
                 problems.accept(Problem.error(
                         where,
                         Reason.INVALID,
-                        "is not a resource that can be limited here",
+                        "is not a supported resource name",
                         "use a standard name such as cpu or memory, or one with a prefix such as example.com/gpu"));
             }
             if (Quantity.of(amount).isEmpty()) {

@@ -108,7 +108,7 @@ public final class LimitRanges {
                         .ifPresent(higher -> problems.accept(Problem.error(
                                 FieldName.below(path + "." + field, name),
                                 Reason.CONTRADICTION,
-                                "is above " + higher,
+                                "must not be greater than " + higher,
                                 "keep " + String.join(" <= ", ASCENDING))))));
     }
 
@@ -122,7 +122,7 @@ public final class LimitRanges {
                 problems.accept(Problem.error(
                         FieldName.below(path + "." + RATIO, name),
                         Reason.INVALID,
-                        "is not a possible ratio of limit to request",
+                        "is out of range",
                         "keep it between 1 and max / min"));
             }
         });
@@ -132,7 +132,7 @@ public final class LimitRanges {
                 problems.accept(Problem.error(
                         FieldName.below(path + ".defaultRequest", name),
                         Reason.CONTRADICTION,
-                        "cannot be overcommitted",
+                        "is less than default, but this resource cannot be overcommitted",
                         "make it the same as default"));
             }
         });

@@ -53,7 +53,10 @@ public final class Quotas {
             if ((COUNTED.matcher(name).matches() || Amounts.isExtended(name))
                     && !Quantity.of(amount).map(Quantity::isWhole).orElse(true)) {
                 problems.accept(Problem.error(
-                        FieldName.below(HARD, name), Reason.INVALID, "counts objects", "write a whole number"));
+                        FieldName.below(HARD, name),
+                        Reason.INVALID,
+                        "must be an integer because it is a count",
+                        "write a whole number"));
             }
         });
         List<QuotaSpec.Expression> expressions = quota.scopeSelector().matchExpressions();
@@ -63,11 +66,12 @@ public final class Quotas {
                 quota, expressions.stream().map(QuotaSpec.Expression::scopeName).toList(), path, problems);
         for (int index = 0; index < expressions.size(); index++) {
             if (!isWellFormed(expressions.get(index))) {
-                problems.accept(Problem.error(
-                        path + "[" + index + "]",
-                        Reason.INVALID,
-                        "scope, operator and values do not go together",
-                        "use Exists without values; for a class also DoesNotExist, or In or NotIn with values"));
+                problems.accept(
+                        Problem.error(
+                                path + "[" + index + "]",
+                                Reason.INVALID,
+                                "has an invalid combination of scopeName, operator and values",
+                                "use Exists without values; PriorityClass and VolumeAttributesClass also allow DoesNotExist, and In or NotIn with values"));
             }
         }
     }
@@ -95,7 +99,7 @@ public final class Quotas {
                                 FieldName.below(HARD, name),
                                 Reason.INVALID,
                                 "cannot be limited in scope " + scope,
-                                "remove it, or the scope")));
+                                "remove the resource or the scope")));
             }
         }
     }

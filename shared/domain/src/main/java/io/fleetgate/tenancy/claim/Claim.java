@@ -76,7 +76,7 @@ public record Claim(FleetObject<OpenBaoTenantSpec> tenant, TenantPolicy policy) 
 
     /** Describes the tenant for a message. Its name is shown only in its own namespace and in trusted ones. */
     public String shownTo(String viewer) {
-        return isVisibleFrom(viewer) ? "tenant " + key() : "a tenant of the platform's administrators";
+        return isVisibleFrom(viewer) ? "tenant " + key() : "a tenant that an administrator created";
     }
 
     public boolean isVisibleFrom(String viewer) {

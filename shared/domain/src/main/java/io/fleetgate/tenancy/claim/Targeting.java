@@ -30,7 +30,7 @@ public final class Targeting {
                     Reason.SECURITY_VIOLATION,
                     "security violation: a tenant in namespace " + PrintableText.quoted(own)
                             + " cannot target namespace " + quoted,
-                    "in self-service mode target your own namespace, or have an administrator create it in "
+                    "target your own namespace, or ask an administrator to create the tenant in "
                             + FirstFew.of(new TreeSet<>(policy.trusted())));
         }
         if (!DnsLabel.isValid(target)) {

@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The admission warnings for a tenant's plan: what blocks it, and one line that sums it up. The dry-run has the details. */
+/** The admission warnings for a tenant's plan: blocking errors, and a one-line summary. The dry-run has the details. */
 public final class BoundaryWarnings {
 
     private static final Set<ClaimState.Cause> OBSTACLES = EnumSet.of(
@@ -87,8 +87,8 @@ public final class BoundaryWarnings {
                 ? plan.claims().stream()
                         .filter(claimDecision ->
                                 claimDecision.isHeld() && claimDecision.claim().isAuthorized())
-                        .map(successor -> "tenant " + successor.claim().key() + " holds namespace " + plan.namespace()
-                                + " from now on")
+                        .map(successor ->
+                                "tenant " + successor.claim().key() + " takes over namespace " + plan.namespace())
                 : Stream.empty();
     }
 

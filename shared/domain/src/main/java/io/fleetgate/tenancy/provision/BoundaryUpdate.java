@@ -98,9 +98,9 @@ final class BoundaryUpdate {
     private ClaimState provisioned() {
         return holder.tenant().isTerminating()
                 ? Cause.DELETION_BLOCKED.because(
-                        "the boundary is kept for "
+                        "the namespace stays provisioned because it contains "
                                 + FirstFew.of(stored.occupants().stream().map(ObjectId::of)),
-                        "delete these first")
+                        "delete these objects first")
                 : Cause.PROVISIONED.because("namespace " + stored.name() + " is handed over");
     }
 

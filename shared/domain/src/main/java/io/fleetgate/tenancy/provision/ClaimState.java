@@ -67,7 +67,7 @@ public record ClaimState(Cause cause, String statement, String fix) {
     /** Returns the state of a claim that waits for an object to be deleted. */
     static ClaimState waitingFor(FleetObject<?> terminating) {
         return Cause.OBJECT_TERMINATING.because(
-                ObjectId.of(terminating) + " is being deleted, and held by finalizer "
+                ObjectId.of(terminating) + " is being deleted and is waiting for finalizer "
                         + FirstFew.of(terminating.metadata().finalizers()),
                 "remove the finalizer");
     }

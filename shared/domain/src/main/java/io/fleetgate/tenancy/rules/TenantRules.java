@@ -80,8 +80,8 @@ public record TenantRules(TenantPolicy policy) {
             return Optional.of(Problem.error(
                     "",
                     Reason.TOO_LARGE,
-                    "namespace " + namespace + " has " + ClaimSize.MOST_CLAIMS + " tenants already",
-                    "delete them, and remove the finalizers that hold them"));
+                    "namespace " + namespace + " already has the maximum of " + ClaimSize.MOST_CLAIMS + " tenants",
+                    "delete unused tenants, and remove any finalizers that block their deletion"));
         }
         Set<ObjectKey> earlier = Stream.concat(
                         Claims.on(base, namespace, policy).all().stream().map(Claim::key),
@@ -157,7 +157,7 @@ public record TenantRules(TenantPolicy policy) {
                         Targeting.PATH,
                         Reason.SUPERSEDED,
                         "namespace " + newClaim.namespace() + " is held by " + other
-                                + ", so this one would have no effect",
+                                + ", so this tenant would have no effect",
                         "change that tenant instead");
     }
 

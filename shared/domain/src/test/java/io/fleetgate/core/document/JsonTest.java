@@ -35,13 +35,13 @@ class JsonTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            1e999                | line 3: holds a number beyond 64 bits
-            1e999999999          | line 3: holds a number beyond 64 bits
+            1e999                | line 3: contains a number that does not fit in 64 bits
+            1e999999999          | line 3: contains a number that does not fit in 64 bits
             {"a": 1, "b": 2, "a": 3} | line 3: has the key "a" twice, first on line 3
             {"a": [1, 2}         | line 3: is not JSON: Unexpected close marker
             {"a" 1}              | line 3: is not JSON: Unexpected character
-            {"a": hunter2]}      | line 3: is not JSON: a word that is neither true, false nor null
-            {"a": 1              | line 4: is JSON that ends before it is complete
+            {"a": hunter2]}      | line 3: is not JSON: found an unquoted word other than true, false or null
+            {"a": 1              | line 4: is incomplete JSON
             """)
     void errorsAreReportedWithTheirLine(String json, String message) {
         assertThat(problem(OBJECT.formatted(json)))

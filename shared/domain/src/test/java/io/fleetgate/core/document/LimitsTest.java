@@ -32,7 +32,7 @@ class LimitsTest {
                 HEAD + "v: " + "[".repeat(10_000) + "]".repeat(10_000),
                 HEAD + "v: " + "{a: ".repeat(10_000) + "}".repeat(10_000),
                 "- ".repeat(10_000) + "x")) {
-            assertThat(problem(levels)).contains("is nested deeper than 100 levels; write it with less nesting");
+            assertThat(problem(levels)).contains("is nested deeper than 100 levels; reduce the nesting");
         }
     }
 
@@ -52,11 +52,11 @@ class LimitsTest {
     void documentsAreCountedWithTheItemsOfListsAndTheBrokenOnes() {
         assertThat(read((HEAD + "---\n").repeat(3)).isComplete()).isTrue();
         assertThat(small((HEAD + "---\n").repeat(4)))
-                .startsWith("document 4, line 13: is past the limit of 3 documents");
+                .startsWith("document 4, line 13: exceeds the limit of 3 documents");
         assertThat(read("a: [\n---\n".repeat(50)).problems()).hasSize(4);
         assertThat(read("kind: List\nitems: [{}, {}, {}, {}, {}]").problems())
                 .last()
-                .satisfies(last -> assertThat(last.sentence()).contains("past the limit of 3 documents"));
+                .satisfies(last -> assertThat(last.sentence()).contains("exceeds the limit of 3 documents"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class LimitsTest {
         assertThat(read(forty + forty + forty + "a: [").problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.sentence())
-                        .startsWith("document 3, line 14: is past the limit of 100 values"));
+                        .startsWith("document 3, line 14: exceeds the limit of 100 values"));
     }
 
     @Test
@@ -77,7 +77,7 @@ class LimitsTest {
 
         for (String stream : List.of(yaml, json)) {
             assertThat(problem(stream))
-                    .startsWith("document 1, line 100000: is past the limit of 100000 values; send fewer documents");
+                    .startsWith("document 1, line 100000: exceeds the limit of 100000 values; send fewer documents");
         }
     }
 
@@ -85,8 +85,8 @@ class LimitsTest {
     void inputAfterTheLimitIsNotRead() {
         String hundred = "- {}\n".repeat(99);
 
-        assertThat(small(hundred + "- {}\n- 'not closed")).startsWith("document 1, line 100: is past the limit");
-        assertThat(small(hundred + "- {}\n---\n- 'not closed")).startsWith("document 1, line 100: is past the limit");
+        assertThat(small(hundred + "- {}\n- 'not closed")).startsWith("document 1, line 100: exceeds the limit");
+        assertThat(small(hundred + "- {}\n---\n- 'not closed")).startsWith("document 1, line 100: exceeds the limit");
         assertThat(small(hundred + "- 'not closed")).contains("is not YAML");
     }
 
@@ -130,27 +130,30 @@ class LimitsTest {
     void longStringsAndKeysAreRefused() {
         String long51 = "x".repeat(51);
 
-        assertThat(small(HEAD + "v: " + long51)).contains("line 4: holds a string longer than 50 characters");
-        assertThat(small(HEAD + long51 + ": v")).contains("line 4: holds a string longer than 50 characters");
-        assertThat(small("{\"" + long51 + "\": 1}")).contains("line 1: holds a string longer than 50 characters");
-        assertThat(small("{\"v\": \"" + long51 + "\"}")).contains("line 1: holds a string longer than 50 characters");
+        assertThat(small(HEAD + "v: " + long51)).contains("line 4: contains a string longer than 50 characters");
+        assertThat(small(HEAD + long51 + ": v")).contains("line 4: contains a string longer than 50 characters");
+        assertThat(small("{\"" + long51 + "\": 1}")).contains("line 1: contains a string longer than 50 characters");
+        assertThat(small("{\"v\": \"" + long51 + "\"}"))
+                .contains("line 1: contains a string longer than 50 characters");
     }
 
     @Test
     void longNumbersAreRefusedUnlessTheyAreQuoted() {
         for (String number : List.of("12345678901", "1.000000001", "1_000_000_0", "1e123456789")) {
-            assertThat(small(HEAD + "v: " + number)).contains("line 4: holds a number of more than 10 digits");
+            assertThat(small(HEAD + "v: " + number)).contains("line 4: contains a number with more than 10 digits");
         }
-        assertThat(small("{\"v\": 12345678901}")).contains("line 1: holds a number of more than 10 digits");
+        assertThat(small("{\"v\": 12345678901}")).contains("line 1: contains a number with more than 10 digits");
         assertThat(read(HEAD + "v: '12345678901'").isComplete()).isTrue();
-        assertThat(problem(HEAD + "v: " + "1".repeat(1_000_000))).contains("holds a number of more than 400 digits");
+        assertThat(problem(HEAD + "v: " + "1".repeat(1_000_000)))
+                .contains("contains a number with more than 400 digits");
     }
 
     @Test
     void tabsBetweenTokensAreCountedToo() {
         String tabs = HEAD + "v:\n" + "- a:\tb\n".repeat(10_001);
 
-        assertThat(problem(tabs)).startsWith("document 1, line 10005: has '\\t(TAB)'");
+        assertThat(problem(tabs))
+                .startsWith("document 1, line 10005: has a value that begins with the reserved character '\\t(TAB)'");
     }
 
     @Test

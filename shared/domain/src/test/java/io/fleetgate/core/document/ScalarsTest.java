@@ -126,9 +126,9 @@ class ScalarsTest {
 
     @ParameterizedTest(name = "{0} is refused")
     @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            .inf                  | holds a number that JSON cannot express
-            .nan                  | holds a number that JSON cannot express
-            !!float .inf          | holds a number that JSON cannot express
+            .inf                  | contains a number that JSON cannot represent
+            .nan                  | contains a number that JSON cannot represent
+            !!float .inf          | contains a number that JSON cannot represent
             !!int 1.5             | has a value that does not match its tag
             !!int abc             | has a value that does not match its tag
             !!float abc           | has a value that does not match its tag
@@ -142,7 +142,7 @@ class ScalarsTest {
             {18446744073709551615: 1} | has a map key that cannot be a string
             {[a]: 1}              | has a map key that cannot be a string
             {{a: b}: 1}           | has a map key that cannot be a string
-            "\\ud800"             | has an escape of half a surrogate pair
+            "\\ud800"             | has an escape sequence for an unpaired surrogate
             """)
     void rejectsTheScalarsThatKubectlRejects(String yaml, String message) {
         assertThat(Streams.problem(Streams.HEAD + "v: " + yaml + "\n"))

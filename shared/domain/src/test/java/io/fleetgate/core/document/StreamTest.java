@@ -54,14 +54,14 @@ class StreamTest {
     @Test
     void textThatKubectlWouldIgnoreOrRejectIsReported() {
         assertThat(problem(HEAD + "...\n" + HEAD))
-                .startsWith("document 1, line 5: has text after its end, which kubectl would ignore;");
+                .startsWith("document 1, line 5: has text after the end of the document, which kubectl would ignore;");
         assertThat(problem(" " + HEAD.replace("\nmeta", "\n meta")))
-                .startsWith("document 1, line 2: has text after its end");
+                .startsWith("document 1, line 2: has text after the end of the document");
         assertThat(problem(HEAD + "--- {a: b}\n"))
-                .startsWith("document 2, line 4: has text on the line of its separator ---, which kubectl refuses;");
-        assertThat(problem(HEAD + "---x")).startsWith("document 2, line 4: has text on the line of its separator");
+                .startsWith("document 2, line 4: has text after --- on the same line, which kubectl rejects;");
+        assertThat(problem(HEAD + "---x")).startsWith("document 2, line 4: has text after --- on the same line");
         assertThat(problem("%YAML 1.1\n---\n" + HEAD))
-                .startsWith("document 1, line 1: begins with a directive, which kubectl refuses;");
+                .startsWith("document 1, line 1: begins with a YAML directive, which kubectl rejects;");
         assertThat(read(HEAD + "...\n# comment\n").isComplete()).isTrue();
     }
 

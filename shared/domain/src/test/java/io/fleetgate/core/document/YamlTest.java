@@ -99,14 +99,14 @@ class YamlTest {
             &a [*a]             | has the alias *a inside its own anchor
             &a {b: [c, *a]}     | has the alias *a inside its own anchor
             &a {<<: *a}         | has the alias *a inside its own anchor
-            *a                  | has an alias without an anchor before it
+            *a                  | has an alias whose anchor is not defined
             {q: &q [1], <<: *q} | uses << to merge a value that is not a map
             {<<: [1]}           | uses << to merge a value that is not a map
             {<<: ~}             | uses << to merge a value that is not a map
             {a:}                | has a key in braces without a space after its colon
             [a:, b]             | has a key in braces without a space after its colon
-            @x                  | has '@' where no value can begin with it
-            `x                  | has '`' where no value can begin with it
+            @x                  | has a value that begins with the reserved character '@'
+            `x                  | has a value that begins with the reserved character '`'
             b: c                | is not YAML: mapping values are not allowed here
             [1, 2               | is not YAML: expected ',' or ']'
             "\\q"               | is not YAML: found unknown escape character q(113)
@@ -128,7 +128,7 @@ class YamlTest {
     @Test
     void scannerErrorsWithoutAPositionAreReported() {
         assertThat(problem(HEAD + "v:\n  w: [a\n] x: y\n")).contains("line 6: is not YAML: a line is indented less");
-        assertThat(problem(HEAD + "v: \"\\UFFFFFFFF\"\n")).contains("line 4: has an escape beyond U+10FFFF;");
+        assertThat(problem(HEAD + "v: \"\\UFFFFFFFF\"\n")).contains("line 4: has an escape sequence above U+10FFFF;");
         assertThat(problem(HEAD + "v: !\nw: x\n!<\n> y")).doesNotContain("\n");
     }
 

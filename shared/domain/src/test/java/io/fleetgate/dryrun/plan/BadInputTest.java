@@ -49,7 +49,8 @@ class BadInputTest {
         Plan plan = InputPlans.plan(
                 target("ns/a", "") + target("ns/b", "") + release("ns/r", ""), profile("ns/p", "r", "{}"));
 
-        assertThat(plan.problems().getFirst().problem().message()).contains("every target in reach, 2 now");
+        assertThat(plan.problems().getFirst().problem().message())
+                .contains("every Target that the Profile can access, currently 2");
     }
 
     @ParameterizedTest(name = "labels {0}")

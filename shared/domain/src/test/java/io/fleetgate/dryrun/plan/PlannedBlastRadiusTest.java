@@ -57,7 +57,7 @@ class PlannedBlastRadiusTest {
         PlanProblem first = plan.problems().getFirst();
         assertThat(first.problem().message())
                 .startsWith("applied alone, undeploys Release ns/r on 30 of the 30 targets");
-        assertThat(first.problem().fix()).startsWith("apply its replacement first, or approve this loss");
+        assertThat(first.problem().fix()).startsWith("apply its replacement first, or approve it");
     }
 
     @Test

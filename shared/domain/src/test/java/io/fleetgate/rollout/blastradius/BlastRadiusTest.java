@@ -55,12 +55,13 @@ class BlastRadiusTest {
         assertThat(problem.isError()).isTrue();
         assertThat(problem.reason().wireName()).isEqualTo("BlastRadius");
         assertThat(problem.message())
-                .isEqualTo("undeploys Release ns/r on 30 of the 30 targets of Profile ns/p, and 6 is the limit:"
+                .isEqualTo("undeploys Release ns/r on 30 of the 30 targets of Profile ns/p, more than the limit of 6:"
                         + " ns/t100, ns/t101, ns/t102 and 27 more");
         assertThat(problem.approve()).matches("sha256:[0-9a-f]{64}");
         assertThat(problem.fix())
-                .isEqualTo("take smaller steps, or approve this loss by the annotation fleetgate.io/approve: "
-                        + problem.approve() + " on the stored object");
+                .isEqualTo(
+                        "split the change into smaller steps, or approve it with the annotation fleetgate.io/approve: "
+                                + problem.approve() + " on the stored object");
     }
 
     @Test
@@ -81,7 +82,7 @@ class BlastRadiusTest {
         Problem problem = problems(Changed.by(fleet(8, 30), approved(digest))).getFirst();
 
         assertThat(problem.path()).isEqualTo("metadata.annotations['fleetgate.io/approve']");
-        assertThat(problem.message()).endsWith("; the approval given is for another loss");
+        assertThat(problem.message()).endsWith("; the existing approval is for a different change");
         assertThat(problem.approve()).isNotEqualTo(digest);
     }
 
@@ -133,8 +134,9 @@ class BlastRadiusTest {
 
         assertThat(problems(Changed.byDeletingProfile(fleet.toString(), "ns/p")))
                 .extracting(Problem::message)
-                .containsExactly("undeploys Release ns/r on 10 of the 10 targets of Profile ns/p, and 5 is the limit:"
-                        + " ns/t100, ns/t101, ns/t102 and 7 more");
+                .containsExactly(
+                        "undeploys Release ns/r on 10 of the 10 targets of Profile ns/p, more than the limit of 5:"
+                                + " ns/t100, ns/t101, ns/t102 and 7 more");
     }
 
     @Test

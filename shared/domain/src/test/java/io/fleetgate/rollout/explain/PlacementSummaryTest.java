@@ -52,11 +52,11 @@ class PlacementSummaryTest {
     @Test
     void aProfileThatBindsNothingSaysWhy() {
         assertThat(ofProfile(profile("ns/p", "''", "{}") + target("ns/a", "")).note())
-                .isEqualTo("it names no release in spec.releaseRef.name, so it binds nothing");
+                .isEqualTo("its spec.releaseRef.name is empty, so it creates no bindings");
         assertThat(ofProfile(profile("ns/p", "r", "{matchExpressions: [{key: a, operator: Bogus}]}"))
                         .note())
                 .startsWith("its selector is invalid")
-                .contains("\"Bogus\" is not a selector operator");
+                .contains("\"Bogus\" is not a valid selector operator");
     }
 
     @Test

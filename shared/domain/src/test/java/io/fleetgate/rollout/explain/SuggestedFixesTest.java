@@ -103,7 +103,7 @@ class SuggestedFixesTest {
         FixStep step = suggestion(fleet, "other/b").fixes().getFirst().steps().getFirst();
 
         assertThat(step.sentence())
-                .isEqualTo("create a ReferenceGrant in namespace ns from ReleaseBinding of namespace other to Target");
+                .isEqualTo("create a ReferenceGrant in namespace ns from ReleaseBinding in namespace other to Target");
         assertThat(step.key()).hasToString("ns/releasebindings-of-other-2");
     }
 
@@ -113,7 +113,8 @@ class SuggestedFixesTest {
 
         assertThat(suggestion.fixes()).isEmpty();
         assertThat(suggestion.note())
-                .isEqualTo("create Release ns/gone; its priority, labels and anti-affinity then decide");
+                .isEqualTo(
+                        "create Release ns/gone; whether it is deployed then depends on its priority, labels and anti-affinity");
     }
 
     @Test
@@ -122,7 +123,7 @@ class SuggestedFixesTest {
                 FLEET + release("ns/r", "") + binding("ns/a", "{name: t}", "r") + binding("ns/b", "{name: t}", "r");
 
         assertThat(suggestion(fleet, "ns/b"))
-                .isEqualTo(new SuggestedFix(List.of(), "Release ns/r is accepted by binding ns/a already"));
+                .isEqualTo(new SuggestedFix(List.of(), "Release ns/r is already accepted through binding ns/a"));
     }
 
     private static String contested(String loser, String loserSpec, String winner, String winnerSpec) {

@@ -77,7 +77,7 @@ class TargetFilterTest {
         targetVersions: [{key: k, below: '1.34.0-rc.1'}]              | spec.targetVersions[0].below: "1.34.0-rc.1" is not a version
         targetVersions: [{key: k}]                                    | spec.targetVersions[0]: has no bound; set atLeast, below or both
         targetVersions: [{below: '2'}]                                | spec.targetVersions[0].key: must be set
-        targetVersions: [{key: 'a b', below: '2'}]                    | spec.targetVersions[0].key: "a b" is not a label key
+        targetVersions: [{key: 'a b', below: '2'}]                    | spec.targetVersions[0].key: "a b" is not a valid label key
         targetVersions: [{key: k, atLeast: '1'}, {key: k, below: '2'}] | spec.targetVersions[1].key: "k" already has a range; put atLeast and below in one entry
         rollout: {through: a}                                         | spec.rollout.stages: has no stage
         rollout: {stages: [{name: a, selector: {matchLabels: {k: v}}}, {name: a}]} | spec.rollout.stages[1].name: "a" is also the name of spec.rollout.stages[0]; give each stage its own name

@@ -85,7 +85,7 @@ class ConfigCompilerTest {
                 .singleElement()
                 .satisfies(problem -> {
                     assertThat(problem.path()).isEqualTo("spec.templateSnippets.x");
-                    assertThat(problem.message()).isEqualTo("has the name of the template at spec.maps.x");
+                    assertThat(problem.message()).isEqualTo("has the same name as the template at spec.maps.x");
                 });
     }
 

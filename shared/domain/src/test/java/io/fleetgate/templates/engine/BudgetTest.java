@@ -66,7 +66,8 @@ class BudgetTest {
     void retainedValuesAreBounded() {
         String kept = "{% set a = [] %}{% for i in 1..15 %}{% set a = a + ['€' | repeat(2000000)] %}{% endfor %}";
 
-        assertThat(Templates.failure(kept).message()).isEqualTo("builds more than 8388608 characters");
+        assertThat(Templates.failure(kept).message())
+                .isEqualTo("builds strings of more than 8388608 characters in total");
     }
 
     @Test

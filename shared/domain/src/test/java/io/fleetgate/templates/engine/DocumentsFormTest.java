@@ -98,6 +98,6 @@ class DocumentsFormTest {
         assertThat(rendering)
                 .isInstanceOfSatisfying(
                         Rendering.Failed.class,
-                        failed -> assertThat(failed.error().message()).startsWith("builds more than"));
+                        failed -> assertThat(failed.error().message()).startsWith("builds strings of more than"));
     }
 }

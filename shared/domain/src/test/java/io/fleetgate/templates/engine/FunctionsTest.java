@@ -116,18 +116,18 @@ class FunctionsTest {
             delimiterString = " => ",
             quoteCharacter = '`',
             value = {
-                "regex_search('a', '(') => regex_search: a regular expression is wrong: missing closing )",
+                "regex_search('a', '(') => regex_search: invalid regular expression: missing closing )",
                 "regex_replace('a', 'a', '$2') => regex_replace: the replacement names a group that does not exist",
-                "regexp('a').Nothing('b') => has no method \"Nothing\", only Find, FindAll, FindSubmatch, Match, ReplaceAll, Split",
+                "regexp('a').Nothing('b') => unknown method \"Nothing\"; use one of Find, FindAll, FindSubmatch, Match, ReplaceAll, Split",
                 "sprintf('%d', 'a') => sprintf: argument 2 is a string, not a whole number",
-                "sprintf('%s') => sprintf: has more directives than arguments",
+                "sprintf('%s') => sprintf: the format has more verbs than arguments",
                 "parseTime('yesterday') => parseTime: argument 1 is not a time like 2006-01-02T15:04:05Z or 2006-01-02",
-                "date(2023, 2, 29) => date: there is no such date",
+                "date(2023, 2, 29) => date: the date is invalid",
                 "sort_by([1], 'a..b') => sort_by: \"a..b\" is not a path like $.a.b, $.a['b.c'] or $.a[0]",
-                "sort([1, 'a']) => sort: asks which of a string and a number is greater",
+                "sort([1, 'a']) => sort: cannot compare a string with a number",
                 "b64decode('?') => b64decode: argument 1 is not base64",
-                "toJson(store) => toJson: writes an object with methods as JSON",
-                "pow(10, 400) => pow: calculates a number that does not exist or is too large",
+                "toJson(store) => toJson: cannot convert an object with methods to JSON",
+                "pow(10, 400) => pow: the result is undefined or too large",
             })
     void invalidCallsFailWithAMessage(String expression, String message) {
         TemplateError error = Templates.failure("{{ " + expression + " }}");
@@ -140,9 +140,8 @@ class FunctionsTest {
     void unsupportedUpstreamFunctionSuggestsAnAlternative() {
         assertThat(Templates.mistake("\n{{ now() }}").message())
                 .isEqualTo(
-                        "has no function, filter or macro \"now\": there is no clock, because the same input must give"
-                                + " the same text; put the time into the input");
-        assertThat(Templates.mistake("{{ 'a' | get_cached }}").message()).contains("keep a value with set");
+                        "unknown function, filter or macro \"now\": templates cannot read the clock, because rendering must be deterministic; pass the time as input");
+        assertThat(Templates.mistake("{{ 'a' | get_cached }}").message()).contains("store the value with set");
         assertThat(Templates.mistake("{{ trim() }}").message())
                 .isEqualTo("calls trim with 0 arguments instead of 1 to 2");
     }
@@ -162,7 +161,7 @@ class FunctionsTest {
         TemplateError error = Templates.failure("{{ regex_search('a', '" + expression + "') }}");
 
         assertThat(error.fault()).isEqualTo(TemplateErrorType.LIMIT);
-        assertThat(error.message()).isEqualTo("has a regular expression that repeats too much");
+        assertThat(error.message()).isEqualTo("a regular expression has too many repetitions");
     }
 
     @Test

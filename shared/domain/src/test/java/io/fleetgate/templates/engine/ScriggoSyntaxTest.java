@@ -128,19 +128,19 @@ class ScriggoSyntaxTest {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiterString = " => ", quoteCharacter = '~', textBlock = """
-                    {{ list[3] }} => has no element 3 in a list of 3
-                    {{ name[4] }} => has no byte 4 in a string of 4
+                    {{ list[3] }} => index 3 is out of range for a list of length 3
+                    {{ name[4] }} => byte index 4 is out of range for a string of length 4
                     {{ name[2:9] }} => [2:9] is out of range for a length of 4
                     {{ "ä"[:1] }} => in the middle of a character
                     {{ port.(string) }} => type assertion: found a number instead of the type string
                     {{ 9223372036854775807 + port }} => too large
-                    {{ port / 0 }} => does not exist
-                    {{ 1 << -port }} => shifts by a negative number
+                    {{ port / 0 }} => the result is undefined
+                    {{ 1 << -port }} => cannot shift by a negative number
                     {% typo = 1 %} => assigns to "typo", which is not declared
                     {% port = 1 %} => assigns to "port", which is a variable of the config
-                    {% if true %}{% x := 1 %}{% end %}{{ x }} => has no variable "x"
+                    {% if true %}{% x := 1 %}{% end %}{{ x }} => undefined variable "x"
                     {% var m map[string]int %}{% m["a"] = 1 %} => cannot change an element of null
-                    {{ labels.ingresses.List() }} => has no field "ingresses"
+                    {{ labels.ingresses.List() }} => undefined field "ingresses"
                     {% fail("no " + name) %} => no shop
                     """)
     void failsInsteadOfPrintingSomethingWrong(String template, String message) {

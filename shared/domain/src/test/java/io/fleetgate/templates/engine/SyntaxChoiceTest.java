@@ -39,7 +39,7 @@ class SyntaxChoiceTest {
     @CsvSource(delimiterString = " => ", quoteCharacter = '~', textBlock = """
                     {% for _, x := range list %}a => 1:4 has no {% end %} for this for
                     {% var x = 1 %}{% end %} => 1:19 has end without an if or a for
-                    {% if true %}{% end for %} => 1:21 found "for" where "%}" should be
+                    {% if true %}{% end for %} => 1:21 expected "%}", but found "for"
                     {% var x = 'ab' %} => 1:12 has a string in single quotes; Scriggo needs double quotes
                     {% var x = "\\d" %} => 1:12 has a string with an unknown escape
                     {% var x = "\\xff" %} => 1:12 has escapes that are not valid UTF-8
@@ -57,11 +57,11 @@ class SyntaxChoiceTest {
                     {% var x = 1 %}{% break %} => 1:19 has break outside a loop
                     {% macro title(s string) %}{% end %} => 1:4 defines a macro with the name of the function "title"
                     {% for k, v in labels %}{% end %} => 1:8 has two variables before in; write for k, v := range m
-                    {% var x = nosuch(1) %} => 1:12 has no function, filter or macro "nosuch"
+                    {% var x = nosuch(1) %} => 1:12 unknown function, filter or macro "nosuch"
                     {{ render "nosuch" }} => 1:4 includes the template "nosuch", which does not exist
                     {% var x = 1 %}{% if x %}{% end %}{% if x %}{% endif %} => 1:48 has Pebble's tag endif
                     {% if a && b %}{% endif %} => 1:9 is written in the upstream syntax, "&&"; write and
-                    {% for x in list %}{{ x ~ }}{% endfor %} => 1:27 found
+                    {% for x in list %}{{ x ~ }}{% endfor %} => 1:27 expected an expression
                     """)
     void errorComesFromTheSyntaxThatTheAuthorWrote(String template, String expected) {
         assertThat(shown(Templates.errors(Map.of("main", template))))
@@ -88,7 +88,7 @@ class SyntaxChoiceTest {
                     {% raw %}{{ it's {% end %} -> raw blocks
                     {{ y default 1 }} -> the default operator
                     {{ render name }} -> render with a computed name
-                    {% m := labels %}{% m["a"] = 1 %} -> changes to a map or slice from elsewhere
+                    {% m := labels %}{% m["a"] = 1 %} -> changes to a map or slice that was created elsewhere
                     {% macro M %}{{ x }}{% end %} -> macros that use a variable
                     """)
     void unsupportedConstructIsNamed(String template, String construct) {
@@ -109,7 +109,7 @@ class SyntaxChoiceTest {
                         "main:2:1 unsupported Scriggo construct: {%% ... %%}; write one tag for each statement",
                         "main:2:10 unsupported Scriggo construct: function literals; write a macro or a loop"
                                 + " (the first of 502 in 2 templates)",
-                        "main:3:2 unsupported Scriggo construct: go and defer; leave the keyword out");
+                        "main:3:2 unsupported Scriggo construct: go and defer; remove the keyword");
     }
 
     @ParameterizedTest

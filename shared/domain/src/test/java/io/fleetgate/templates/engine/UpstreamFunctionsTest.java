@@ -134,17 +134,17 @@ class UpstreamFunctionsTest {
     @MethodSource("unavailable")
     void unsupportedFunctionSuggestsAnAlternative(String name, String instead) {
         assertThat(Templates.mistake("{{ " + name + "('x') }}").message())
-                .startsWith("has no function, filter or macro \"" + name + "\": ")
+                .startsWith("unknown function, filter or macro \"" + name + "\": ")
                 .contains(instead);
     }
 
     static List<Arguments> unavailable() {
         return List.of(
-                Arguments.of("now", "put the time into the input"),
-                Arguments.of("namespace", "set changes a variable"),
-                Arguments.of("has_cached", "keep a value with set"),
-                Arguments.of("get_cached", "keep a value with set"),
-                Arguments.of("set_cached", "keep a value with set"));
+                Arguments.of("now", "pass the time as input"),
+                Arguments.of("namespace", "changes an outer variable"),
+                Arguments.of("has_cached", "store the value with set"),
+                Arguments.of("get_cached", "store the value with set"),
+                Arguments.of("set_cached", "store the value with set"));
     }
 
     @Test

@@ -20,8 +20,8 @@ class UpstreamSyntaxTest {
             quoteCharacter = '~',
             value = {
                 "{%% x := 1 %%} => 1 {%% ... %%} => one tag for each statement, such as {% set x = 1 %}",
-                "{% for _, x := range xs %}{% end %} => 4 for _, x := range xs => for x in xs; of a map, x.key and x.value",
-                "{% for x := range xs %}{% end %} => 4 for _, x := range xs => for x in xs; of a map, x.key and x.value",
+                "{% for _, x := range xs %}{% end %} => 4 for _, x := range xs => for x in xs; for a map, use x.key and x.value",
+                "{% for x := range xs %}{% end %} => 4 for _, x := range xs => for x in xs; for a map, use x.key and x.value",
                 "{% for i := 0; i < n; i++ %}{% end %} => 4 for i := 0; i < n; i++ => for i in 0..(n - 1), or for i in seq(n)",
                 "{% for k, v in m %}{% endfor %} => 4 for k, v in map => for e in map, with e.key and e.value",
                 "{% if a %}{% else if b %}{% endif %} => 11 else if => elseif",
@@ -49,7 +49,7 @@ class UpstreamSyntaxTest {
                 "{% set x = []string{\"a\"} %} => 12 []any{a, b} => [a, b]",
                 "{{ f(`a`) }} => 6 `raw string` => 'string'",
                 "{% switch x %}{% case 1 %} => 1 switch, case => if and elseif",
-                "{% if x %}{% break %}{% endif %} => 11 break, continue => an if around what is left of the loop",
+                "{% if x %}{% break %}{% endif %} => 11 break, continue => an if around the rest of the loop body",
             })
     void everyConstructIsRecognised(String template, String upstream, String ours) {
         String place = upstream.substring(0, upstream.indexOf(' '));

@@ -9,10 +9,9 @@ import java.util.Map;
 
 /** Renders a YAML document into which a template inserts the variable {@code v}. */
 final class WrittenDocument {
-    static final String STRUCTURE =
-            "writes a value that contains YAML structure; write it through quote, toYaml or raw";
+    static final String STRUCTURE = "writes a value that contains YAML structure; pipe it through quote, toYaml or raw";
     static final String OTHER_TYPE =
-            "writes a string that YAML would read as another type; write it through quote, toYaml or raw";
+            "writes a string that YAML would read as another type; pipe it through quote, toYaml or raw";
 
     private WrittenDocument() {}
 

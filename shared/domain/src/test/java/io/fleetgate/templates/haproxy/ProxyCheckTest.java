@@ -53,7 +53,7 @@ class ProxyCheckTest {
                         "haproxy.cfg:1: comes before the first section: bind :80",
                         "haproxy.cfg:3: there is no backend \"b\": default_backend b",
                         "haproxy.cfg:4: unmatched quote at position 7: log 'x",
-                        "haproxy.cfg:5: the name is taken by line 2: frontend a");
+                        "haproxy.cfg:5: the name is already used on line 2: frontend a");
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class ProxyCheckTest {
     void twoSectionsOfOneKindCannotHaveOneName(String config) {
         assertThat(ProxyCheck.problems(config, Deadline.UNLIMITED))
                 .extracting(ProxyProblem::line, ProxyProblem::message)
-                .containsExactly(tuple(2, "the name is taken by line 1"));
+                .containsExactly(tuple(2, "the name is already used on line 1"));
     }
 
     @Test
@@ -82,7 +82,7 @@ class ProxyCheckTest {
         assertThat(sentences("backend\nbackend a/b\nuserlist\ndefaults\n"))
                 .containsExactly(
                         "haproxy.cfg:1: \"backend\" needs a name: backend",
-                        "haproxy.cfg:2: a name has only letters, digits and - _ . :: backend a/b",
+                        "haproxy.cfg:2: a name may contain only letters, digits and - _ . :: backend a/b",
                         "haproxy.cfg:3: \"userlist\" needs a name: userlist");
     }
 

@@ -83,8 +83,8 @@ class ConfigStructureTest {
                 .containsExactly(Problem.error(
                         "spec",
                         Reason.TOO_LARGE,
-                        "has 501 templates to render, past the limit of 500",
-                        "render several objects by one template, or split the config"));
+                        "has 501 templates to render, more than the limit of 500",
+                        "render several objects from one template, or split the config"));
     }
 
     private static String templates(String name, int count) {

@@ -99,7 +99,7 @@ class PublishedApisTest {
             {height: 42, colour: red}         | spec.colour: is not a field of Rack of example.com/v1
             {height: 42, port: 0.5}           | spec.port: must be a whole number or a string (got 0.5)
             {height: 42, tags: [a, b, a]}     | spec.tags[2]: is a duplicate list item, or has no key fields (got "a")
-            {height: 42, power: {}}           | spec.power: is not what the schema of Rack of example.com/v1 allows here
+            {height: 42, power: {}}           | spec.power: does not match the schema of Rack of example.com/v1
             """)
     void crdViolationsAreReported(String spec, String failureMessage) {
         assertThat(problems(rack(spec))).containsExactly(failureMessage);
@@ -126,7 +126,7 @@ class PublishedApisTest {
         ObjectNode unknown = yaml("{apiVersion: example.com/v2, kind: Rack, metadata: {name: x}, odd: true}");
 
         assertThat(problems(unknown)).isEmpty();
-        assertThat(APIS.unvalidated(manifest(unknown))).contains("no schema of Rack of example.com/v2 is known");
+        assertThat(APIS.unvalidated(manifest(unknown))).contains("no schema is available for Rack in example.com/v2");
         assertThat(APIS.unvalidated(manifest(rack("{height: 1}"))))
                 .get()
                 .asString()

@@ -40,11 +40,11 @@ class BadInputTest {
             an endless loop            | {% set s = seq(9000) %}{% for i in s %}{% for j in s %}{% endfor %}{% endfor %} | takes more than 10000000 steps
             doubling by +              | {% set x = 'aa' %}{% for i in 1..99 %}{% set x = x + x %}{% endfor %} | builds a string of more than 2097152 characters
             doubling by ~              | {% set x = 'aa' %}{% for i in 1..99 %}{% set x = x ~ x %}{% endfor %} | builds a string of more than 2097152 characters
-            deep recursion             | {% macro m() %}{{ m() }}{% endmacro %}{{ m() }} | calls snippets and macros deeper than 40 levels
+            deep recursion             | {% macro m() %}{{ m() }}{% endmacro %}{{ m() }} | nests snippet and macro calls deeper than 40 levels
             a hundred megabytes        | {% for i in seq(100000) %}XXX{% endfor %} | writes more than 4194304 characters
             an exploding pattern       | {{ regex_search('a', '((a{100}){100}){100}') }} | regular expression
-            a cyclic snippet           | {% include 'a' %} | e line 1, column 4, in it a line 1, column 4, in it b line 1, column 4, in it a line 1
-            an undefined variable      | {% include 'c' %} | e line 1, column 4, in it c line 2, column 4: has no variable "nobody"
+            a cyclic snippet           | {% include 'a' %} | e line 1, column 4, then a line 1, column 4, then b line 1, column 4, then a line 1
+            an undefined variable      | {% include 'c' %} | e line 1, column 4, then c line 2, column 4: undefined variable "nobody"
             fail                       | {{ fail('no tls') }} | ^no tls
             fail without a word        | {{ fail('') }} | ^a template called fail without a message
             """)
@@ -73,7 +73,7 @@ class BadInputTest {
             only a generateName  | {apiVersion: v1, kind: Pod, metadata: {generateName: x}} | SYNTAX | spec.k8sResources.e, document 2, line 5: metadata.name
             a missing kind       | {apiVersion: v1, metadata: {name: x}}    | SYNTAX   | spec.k8sResources.e, document 2, line 5: kind
             no object            | [1]                                      | SYNTAX   | spec.k8sResources.e, document 2, line 5
-            a duplicate          | SERVICE                                  | SYNTAX   | spec.k8sResources.e, document 2, line 5: renders Service shop/NAME, which is rendered at spec.k8sResources.e, document 1, line 1 already
+            a duplicate          | SERVICE                                  | SYNTAX   | spec.k8sResources.e, document 2, line 5: renders Service shop/NAME, which is already rendered at spec.k8sResources.e, document 1, line 1
             a name that is a path | {apiVersion: v1, kind: Pod, metadata: {namespace: shop, name: ../x}} | SYNTAX | spec.k8sResources.e, document 2, line 5: metadata.name: is not a valid object name
             an unknown field     | {apiVersion: v1, kind: Odd, metadata: {name: x, namespace: shop}} | SCHEMA | spec.k8sResources.e, document 2, line 5: spec.odd: there is no such field
             a foreign namespace  | {apiVersion: v1, kind: Pod, metadata: {namespace: bank, name: x}} | SEMANTIC | spec.k8sResources.e, document 2, line 5: metadata.namespace
@@ -97,7 +97,7 @@ class BadInputTest {
                 "files: {e: {template: \"{{ fileRegistry.Register('file', '../../x', 'a') }}\"}}"
             })
     void fileOutsideItsDirectoryIsRejectedWithoutHaproxy(String spec) {
-        assertThat(fault(spec).message()).contains("is not a path below the folder of the configuration");
+        assertThat(fault(spec).message()).contains("is not a path inside the configuration directory");
     }
 
     @Test

@@ -32,7 +32,7 @@ class ConfigCheckTest {
                 .satisfies(fault -> assertThat(fault.phase()).isEqualTo(Phase.SYNTAX))
                 .extracting(RenderFailure::message)
                 .asString()
-                .startsWith("spec.haproxyConfig renders what HAProxy does not accept, checked without HAProxy:"
+                .startsWith("spec.haproxyConfig renders a configuration that fails the built-in syntax check:"
                         + " haproxy.cfg:3: ");
     }
 

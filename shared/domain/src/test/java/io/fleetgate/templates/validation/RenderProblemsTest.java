@@ -90,11 +90,11 @@ class RenderProblemsTest {
                 .satisfies(problem -> assertThat(problem.isError()).isTrue())
                 .extracting(Problem::sentence)
                 .isEqualTo("the output rendered with this change is invalid; the reason could not be redacted"
-                        + " in time; ask for a dry-run, which may take longer");
+                        + " in time; use the dry-run service, which has a longer timeout");
         assertThat(RenderProblems.of(CONFIG, BROKEN_BEFORE, "shop", secrets))
                 .extracting(Problem::sentence)
                 .containsExactly("HAProxyTemplateConfig shop/edge cannot be rendered with or without this change; "
-                        + "ask for a dry-run, which may take longer");
+                        + "use the dry-run service, which has a longer timeout");
     }
 
     private static ResourceView oneSecret() {

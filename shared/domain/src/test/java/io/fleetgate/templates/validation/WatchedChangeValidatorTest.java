@@ -137,7 +137,7 @@ class WatchedChangeValidatorTest {
         assertThatThrownBy(() -> late.validate(
                         config, stores(config), ResourceChanges.of(put(GOOD)), Namespaces.UNKNOWN, Manifests.NONE))
                 .isInstanceOf(UndecidableException.class)
-                .hasMessageContaining("not finished in time");
+                .hasMessageContaining("timed out");
     }
 
     @Test

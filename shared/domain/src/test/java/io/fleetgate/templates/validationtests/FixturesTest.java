@@ -67,7 +67,7 @@ class FixturesTest {
     @ParameterizedTest(name = "{1}")
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
             {services: []}                           => fixtures are for store "services", which the config does not have
-            {ingresses: [{metadata: {name: a}}]}     => fixture ingresses[0] has no value at a path of indexBy, so no lookup finds it
+            {ingresses: [{metadata: {name: a}}]}     => fixture ingresses[0] has no value for one of the indexBy paths, so lookups cannot find it
             {ingresses: [{metadata: {namespace: a}}]} => fixture ingresses[0] has no metadata.name
             {ingresses: [a]}                         => fixture ingresses[0] is not an object
             """)

@@ -25,7 +25,7 @@ class HaproxyAssertionTest {
         TestReport report = new TestReport(List.of(alone));
         assertThat(report.isGood()).isTrue();
         assertThat(report.warning())
-                .contains("1 assertion was not checked: haproxy_valid needs an HAProxy, and none is configured");
+                .contains("1 assertion was not checked: haproxy_valid needs an HAProxy binary, and none is configured");
         assertThat(new TestReport(List.of(run("assertions: [{type: deterministic}]"))).warning())
                 .isEmpty();
     }
@@ -40,7 +40,7 @@ class HaproxyAssertionTest {
 
         assertThat(result.outcome()).isEqualTo(Outcome.FAILED);
         assertThat(result.assertions().getFirst().message())
-                .startsWith("spec.haproxyConfig renders what HAProxy does not accept");
+                .startsWith("spec.haproxyConfig renders a configuration that fails the built-in syntax check");
     }
 
     @Test
@@ -51,9 +51,9 @@ class HaproxyAssertionTest {
         assertThat(haproxyValid(new ExternalVerdict.Rejected(List.of(problem))))
                 .isEqualTo("failed haproxy.cfg: no such option");
         assertThat(haproxyValid(new ExternalVerdict.Refused(List.of(problem))))
-                .isEqualTo("failed HAProxy was not asked\nhaproxy.cfg: no such option");
+                .isEqualTo("failed the configuration is unsafe to check with HAProxy\nhaproxy.cfg: no such option");
         assertThat(haproxyValid(new ExternalVerdict.Missing()))
-                .isEqualTo("failed no HAProxy is configured, and one is required");
+                .isEqualTo("failed an HAProxy binary is required, but none is configured");
         assertThat(haproxyValid(new ExternalVerdict.Unavailable("it is gone"))).isEqualTo("notExecuted it is gone");
         assertThat(tests(
                                 one("assertions: [{type: haproxy_valid}]"),

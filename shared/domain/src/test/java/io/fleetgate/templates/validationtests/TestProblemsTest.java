@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TestProblemsTest {
-    private static final TestResult FAILS = TestResult.failed("hosts", "", "asserts nothing");
+    private static final TestResult FAILS = TestResult.failed("hosts", "", "has no assertions");
     private static final TestResult FAILS_OTHERWISE = TestResult.failed("hosts", "", "there is no store");
     private static final TestResult NOT_EXECUTED = TestResult.notExecuted("hosts", "", "was not executed in time");
 
@@ -35,7 +35,7 @@ class TestProblemsTest {
                 .containsExactly(Problem.error(
                         "spec.validationTests",
                         Reason.TESTS_FAILED,
-                        "1/1 tests failed; hosts: asserts nothing",
+                        "1/1 tests failed; hosts: has no assertions",
                         "fix the template or the test"));
     }
 

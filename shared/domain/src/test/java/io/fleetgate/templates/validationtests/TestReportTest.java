@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TestReportTest {
     @Test
     void aTestThatAssertsNothingFails() {
-        assertThat(run(TWO).error()).isEqualTo("asserts nothing");
+        assertThat(run(TWO).error()).isEqualTo("has no assertions");
     }
 
     @Test
@@ -51,6 +51,6 @@ class TestReportTest {
                   the templates can be rendered: no bad ones
                   deterministic: nothing is rendered, because a template fails
                 wrong
-                  it listens: nothing matches listen""");
+                  it listens: no match for listen""");
     }
 }

@@ -78,7 +78,7 @@ class WatchParserTest {
                                 .hasToString(Problem.error(
                                                 "spec.watchedResources",
                                                 Reason.TOO_LARGE,
-                                                "has 5000 entries, of at most 64",
+                                                "has 5000 entries, more than the limit of 64",
                                                 "watch fewer resources, or divide them between configs")
                                         .toString()));
     }

@@ -148,7 +148,7 @@ class WatchedWebhookConfigTest {
         assertThat(webhookConfig.resources()).hasSize(1);
         assertThat(webhookConfig.omissions())
                 .hasSize(32)
-                .allMatch(omission -> omission.why().startsWith("the API server serves no "));
+                .allMatch(omission -> omission.why().startsWith("the API server does not serve "));
     }
 
     @Test

@@ -42,7 +42,7 @@ class ServerDryRunE2E {
         assertThat(tried.exitCode()).isEqualTo(1);
         assertThat(tried.stderr())
                 .contains("denied the request: spec.targetSelector.matchExpressions[0].operator: "
-                        + "\"Within\" is not a selector operator; use In, NotIn, Exists or DoesNotExist")
+                        + "\"Within\" is not a valid selector operator; use In, NotIn, Exists or DoesNotExist")
                 .isEqualTo(applied.stderr());
     }
 

@@ -81,7 +81,7 @@ class UniqueNameE2E {
                 .contains(
                         "spec.uniqueName: is immutable once set",
                         "spec.componentVersionRef.name: must be set",
-                        "spec.antiAffinity.matchExpressions[0].operator: \"Near\" is not a selector operator");
+                        "spec.antiAffinity.matchExpressions[0].operator: \"Near\" is not a valid selector operator");
     }
 
     private Completed patch(String patch) throws IOException, InterruptedException {

@@ -87,8 +87,8 @@ class WarningE2E {
         assertThat(applied.stderr())
                 .contains(
                         "Warning: spec.from: is empty, so nothing is granted",
-                        "Warning: spec.targetSelector: selects every target in reach",
-                        "Warning: spec.releaseRef.name: names no release");
+                        "Warning: spec.targetSelector: selects every Target that the Profile can access",
+                        "Warning: spec.releaseRef.name: is empty, so the Profile creates no bindings");
     }
 
     @Test

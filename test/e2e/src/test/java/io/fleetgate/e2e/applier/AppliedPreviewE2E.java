@@ -100,7 +100,7 @@ class AppliedPreviewE2E implements Staged {
 
         String command = approval.path("command").asText();
         assertThat(edge().await("Pruned", "ApprovalRequired"))
-                .isEqualTo("7 of 8 objects would be deleted, more than 5; to approve: " + command);
+                .isEqualTo("7 of 8 objects would be deleted, more than the limit of 5; to approve: " + command);
         webhook.await(() -> preview("", edge().manifest(map("a"), PER_SERVICE))
                 .at("/prunes/0/approval")
                 .equals(approval));

@@ -121,7 +121,12 @@ class AdmissionPoliciesE2E {
     }
 
     @ParameterizedTest
-    @CsvSource({"usual, .*denied request.*", "warned, Warning: .*not a label value.*", "exempt, ''", "kube-system, ''"})
+    @CsvSource({
+        "usual, .*denied request.*",
+        "warned, Warning: .*an invalid label value.*",
+        "exempt, ''",
+        "kube-system, ''"
+    })
     void aPolicyHasTheModeOfItsRuleInEachNamespace(String namespace, String messages)
             throws IOException, InterruptedException {
         assertThat(createInvalid(namespace)).matches(messages);

@@ -195,7 +195,7 @@ class UpgradeE2E {
         assertThat(release.create(SolarKinds.PROFILE, "{\"releaseRef\": {\"name\": \"app\"}, \"targetSelector\": {}}")
                         .stderr())
                 .as("the rule selects-everything is still enforced")
-                .contains("denied", "selects every target in reach");
+                .contains("denied", "selects every Target that the Profile can access");
     }
 
     private void assertTheOldBundlePlansAsANewOne(Path bundle) throws IOException, InterruptedException {

@@ -71,8 +71,9 @@ class ReviewedByHaproxyE2E {
         assertThat(accepted.path("allowed").asBoolean()).as(accepted.toString()).isTrue();
         assertThat(accepted.path("warnings")).isEmpty();
         assertThat(rejected.at("/status/message").asText())
-                .isEqualTo("spec.haproxyConfig renders what HAProxy does not accept: haproxy.cfg:8: unknown keyword"
-                        + " 'this-is-not-haproxy' in 'frontend' section; correct the template");
+                .isEqualTo(
+                        "spec.haproxyConfig renders a configuration that HAProxy rejects: haproxy.cfg:8: unknown keyword"
+                                + " 'this-is-not-haproxy' in 'frontend' section; correct the template");
     }
 
     @Test

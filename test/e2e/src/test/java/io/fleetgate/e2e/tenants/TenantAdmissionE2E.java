@@ -165,7 +165,7 @@ class TenantAdmissionE2E {
 
         Completed raised = dana(spec);
 
-        assertDenied(raised, "spec.targetNamespace", "is held by a tenant of the platform's administrators");
+        assertDenied(raised, "spec.targetNamespace", "is held by a tenant that an administrator created");
         assertThat(raised.stderr()).doesNotContain(Site.TRUSTED);
     }
 

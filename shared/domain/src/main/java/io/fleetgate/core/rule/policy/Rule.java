@@ -51,7 +51,7 @@ public enum Rule {
             "tenant-holder",
             Choice.FIXED,
             Mode.ENFORCE,
-            "An OpenBaoTenant does not claim a namespace that another tenant would keep holding."),
+            "An OpenBaoTenant does not claim a namespace in which another tenant takes precedence."),
     SECRET_REFERENCES(
             "secret-references",
             Choice.FIXED,
@@ -86,7 +86,7 @@ public enum Rule {
             "registry-hostname",
             Choice.ANY,
             Mode.WARN,
-            "The hostname of a Registry carries no user name and no password."),
+            "The hostname of a Registry contains no user name or password."),
     UNKNOWN_FIELDS(
             "unknown-fields",
             Choice.ANY,
@@ -122,7 +122,11 @@ public enum Rule {
             Choice.ANY,
             Mode.WARN,
             "Where releases compete for a unique name, one of them is deployed."),
-    PRIORITY_TIES("priority-ties", Choice.ANY, Mode.WARN, "Priorities, not names, decide between candidates."),
+    PRIORITY_TIES(
+            "priority-ties",
+            Choice.ANY,
+            Mode.WARN,
+            "Competing releases have different priorities, so no tie is broken by name."),
     DUPLICATE_OUTPUT_NAMES(
             "duplicate-output-names",
             Choice.ANY,

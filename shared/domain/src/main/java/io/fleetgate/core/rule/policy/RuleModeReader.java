@@ -60,7 +60,10 @@ final class RuleModeReader {
             String namespace = RulesProblems.below(at, field.getKey());
             if (!DnsLabel.isValid(field.getKey())) {
                 problems.refuse(
-                        namespace, field.getKey(), "must be the name of a namespace", "write the exact name of one");
+                        namespace,
+                        field.getKey(),
+                        "must be the name of a namespace",
+                        "use the exact name, without wildcards");
             }
             modes.put(field.getKey(), mode(namespace, field.getValue()));
         });
@@ -101,7 +104,7 @@ final class RuleModeReader {
                 RulesProblems.below(path, name),
                 value.asText(),
                 "must be a whole number from 0 to " + max,
-                "write such a number, without quotes");
+                "use a number in that range, without quotes");
         return byDefault;
     }
 }

@@ -36,8 +36,8 @@ final class RulesReader {
             case 0 -> new RulesText.Valid(RulePolicy.DEFAULT);
             case 1 -> read(documents.getFirst());
             default ->
-                new RulesText.Invalid(
-                        List.of("line " + documents.get(1).line() + ": a second document begins here; keep one"));
+                new RulesText.Invalid(List.of("line " + documents.get(1).line()
+                        + ": only one YAML document is allowed; remove the second one"));
         };
     }
 

@@ -50,7 +50,7 @@ public record ApplyDecisions(Owner owner, ClusterView cluster) {
         return desired.share() == OwnershipMode.STATUS && !failedApplies.isEmpty()
                 ? Optional.of(Cause.WITHHELD.at(
                         desired.address(),
-                        "is not patched while " + failedApplies.getFirst().address() + " is not applied"))
+                        "is not patched until " + failedApplies.getFirst().address() + " is applied"))
                 : Optional.empty();
     }
 
@@ -86,7 +86,7 @@ public record ApplyDecisions(Owner owner, ClusterView cluster) {
             return refuse(
                     address,
                     Cause.NOT_PERMITTED,
-                    "is a member and would lose its other fields in a partial apply; prune it with the policy orphan first");
+                    "is fully managed by this config and would lose its other fields in a partial apply; prune it with the policy orphan first");
         }
         if (desired.share() == OwnershipMode.WHOLE && live.isTerminating()) {
             return new ApplyDecision.Refuse(live.terminating(address));

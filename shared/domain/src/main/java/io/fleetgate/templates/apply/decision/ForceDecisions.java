@@ -60,7 +60,8 @@ public record ForceDecisions(Owner owner, Predicate<String> isConfig) {
         }
         if (desired.share() == OwnershipMode.PART
                 && conflicts.stream().map(FieldConflict::manager).anyMatch(isConfig)) {
-            return Optional.of("a partial apply takes no fields from another config; render them in only one config");
+            return Optional.of(
+                    "a partial apply cannot take over fields from another config; render them in only one config");
         }
         if (live.membership().policy() != PrunePolicy.DELETE
                 && conflicts.stream().anyMatch(each -> each.fields().contains(PRUNE_POLICY))) {

@@ -57,7 +57,7 @@ final class PruneGuard {
             return new PrunePlan(steps, new PrunePlan.Approval.Given());
         }
         String why = excess.orElseGet(() ->
-                "deleting " + FirstFew.of(held.stream().map(Prune::address).toList()) + " has to be confirmed");
+                "deleting " + FirstFew.of(held.stream().map(Prune::address).toList()) + " requires approval");
         PrunePlan plan = new PrunePlan(
                 keeping(held),
                 new PrunePlan.Approval.Missing(
@@ -77,11 +77,12 @@ final class PruneGuard {
             return Optional.empty();
         }
         if (staying == 0 && !(count <= ALWAYS && owner.allows(ApplyMetadata.ALLOW_EMPTY))) {
-            return Optional.of(
-                    (count == 1 ? "the only object" : "all " + count + " objects") + " of the set would be deleted");
+            return Optional.of((count == 1 ? "the only object" : "all " + count + " objects")
+                    + " of this config would be deleted");
         }
         return count > limit
-                ? Optional.of(count + " of " + (staying + count) + " objects would be deleted, more than " + limit)
+                ? Optional.of(count + " of " + (staying + count) + " objects would be deleted, more than the limit of "
+                        + limit)
                 : Optional.empty();
     }
 
@@ -128,7 +129,8 @@ final class PruneGuard {
         Set<Address> addresses = held.stream().map(Prune::address).collect(Collectors.toSet());
         return steps.stream()
                 .<Prune>map(step -> addresses.contains(step.address())
-                        ? new Prune.Keep(Cause.APPROVAL_REQUIRED.at(step.address(), "is deleted once that is approved"))
+                        ? new Prune.Keep(Cause.APPROVAL_REQUIRED.at(
+                                step.address(), "will be deleted once the prune is approved"))
                         : step)
                 .toList();
     }

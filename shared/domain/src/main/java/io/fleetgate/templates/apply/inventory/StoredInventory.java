@@ -72,7 +72,8 @@ public record StoredInventory(
             if (number >= MAX_SHARDS
                     || read.stream().mapToInt(shard -> shard.entries().size()).sum() > MAX_ENTRIES) {
                 throw unusable(
-                        address(owner, number), "it is larger than any config needs; delete it to have it rebuilt");
+                        address(owner, number),
+                        "it exceeds the size limit; delete it so that the operator rebuilds it");
             }
         }
         return of(read, fetched);
@@ -109,6 +110,6 @@ public record StoredInventory(
     }
 
     private static UndecidableException unusable(Address address, String why) {
-        return UndecidableException.notAnswered("the inventory cannot be kept in " + address + ": " + why);
+        return UndecidableException.notAnswered("cannot store the inventory in " + address + ": " + why);
     }
 }

@@ -67,6 +67,8 @@ public record LiveObject(
     /** The error for a terminating object, naming its finalizers. */
     public ApplyError terminating(Address address) {
         return ApplyError.Cause.TERMINATING.at(
-                address, "is being deleted" + (finalizers.isEmpty() ? "" : ", and held by " + FirstFew.of(finalizers)));
+                address,
+                "is being deleted"
+                        + (finalizers.isEmpty() ? "" : " and is waiting for finalizer " + FirstFew.of(finalizers)));
     }
 }

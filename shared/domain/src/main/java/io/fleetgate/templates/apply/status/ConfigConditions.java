@@ -74,8 +74,11 @@ record ConfigConditions(FleetObject<?> config, Redaction redaction) {
     private List<ConditionState> nothingDone(String reason, String why) {
         return List.of(
                 fails(APPLIED, reason, why),
-                fails(STATUS_PATCHED, Cause.WITHHELD.wireName(), "no status is patched while nothing can be applied"),
-                fails(PRUNED, Cause.WITHHELD.wireName(), "nothing is pruned while nothing can be applied"));
+                fails(
+                        STATUS_PATCHED,
+                        Cause.WITHHELD.wireName(),
+                        "status patches are skipped because the objects cannot be applied"),
+                fails(PRUNED, Cause.WITHHELD.wireName(), "pruning is skipped because the objects cannot be applied"));
     }
 
     private ConditionState state(String type, List<ApplyError> errors) {
@@ -90,7 +93,7 @@ record ConfigConditions(FleetObject<?> config, Redaction redaction) {
     }
 
     private ConditionState recovered(Sweep sweep) {
-        String what = "the inventory was lost or edited, so the cluster was searched for members";
+        String what = "the inventory was lost or edited, so the cluster was searched for this config's objects";
         if (!sweep.isFinal()) {
             return fails(RECOVERED, "Pending", what + "; still waiting for " + FirstFew.of(sweep.failed()));
         }

@@ -26,8 +26,9 @@ public final class DeletionWarning {
         return List.of(Problem.warning(
                 "",
                 Reason.PRUNES,
-                "with this config " + (inventory.count() == 1 ? "1 object is" : inventory.count() + " objects are")
-                        + " pruned: " + String.join(", ", named) + (more > 0 ? " and " + more + " more" : ""),
+                "deleting this config prunes " + inventory.count()
+                        + (inventory.count() == 1 ? " object: " : " objects: ") + String.join(", ", named)
+                        + (more > 0 ? " and " + more + " more" : ""),
                 "to keep an object, annotate it with " + ApplyMetadata.PRUNE + "=orphan"));
     }
 }

@@ -31,7 +31,7 @@ final class FileRegistry {
         List<String> texts = Texts.of(arguments, "kind", "name", "content");
         RegisteredFile file = new RegisteredFile(texts.get(0), texts.get(1), texts.get(2));
         if (file.name().isEmpty()) {
-            throw new IllegalArgumentException("a file needs a name");
+            throw new IllegalArgumentException("the file name must not be empty");
         }
         String path = paths.path(file.name(), file.kind());
         meter.map(texts.size());
@@ -41,9 +41,9 @@ final class FileRegistry {
             meter.output(0, file.content().length());
             meter.keep(file.content().length());
         } else if (!earlier.content().equals(file.content())) {
-            throw new IllegalArgumentException(path + " is already registered with different content, of "
-                    + earlier.content().length() + " instead of "
-                    + file.content().length() + " characters");
+            throw new IllegalArgumentException(path + " is already registered with different content ("
+                    + earlier.content().length() + " characters before, "
+                    + file.content().length() + " now)");
         }
         return Value.of(path);
     }

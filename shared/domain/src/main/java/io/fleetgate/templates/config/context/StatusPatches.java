@@ -43,7 +43,7 @@ final class StatusPatches {
     private Value add(List<Value> arguments) {
         EntryPoint by = entry;
         if (by == null || arguments.size() != 2) {
-            throw new IllegalArgumentException("takes a watched object and a map, the status");
+            throw new IllegalArgumentException("takes a watched object and a status map");
         }
         if (!(arguments.get(1) instanceof Value.Mapping status)) {
             throw new IllegalArgumentException(
@@ -53,7 +53,7 @@ final class StatusPatches {
         @Nullable EntryPoint earlier = patched.putIfAbsent(object, by);
         if (earlier != null) {
             throw new IllegalArgumentException(
-                    "the status of " + object.label() + " is patched by " + earlier.path() + " already");
+                    "the status of " + object.label() + " is already patched by " + earlier.path());
         }
         meter.map(arguments.size());
         patches.add(new StatusPatch(by, json(object, status)));
@@ -61,7 +61,7 @@ final class StatusPatches {
     }
 
     private static Value refuse(Value.Receiver receiver) {
-        throw new IllegalArgumentException("holds " + receiver.kind());
+        throw new IllegalArgumentException("the status cannot contain " + receiver.kind());
     }
 
     private ObjectNode json(WatchedObjects.Identity object, Value.Mapping status) {

@@ -36,7 +36,7 @@ final class StoreMethods {
     /** Returns the same list on every call and charges for it once. */
     private Value list(List<Value> arguments) {
         if (!arguments.isEmpty()) {
-            throw new IllegalArgumentException("takes no keys; Fetch does");
+            throw new IllegalArgumentException("takes no arguments; use Fetch to look up objects by key");
         }
         Value listed = all == null ? values(store.list()) : all;
         all = listed;
@@ -53,7 +53,7 @@ final class StoreMethods {
                 new ArrayList<>(store.fetch(keys.stream().map(StoreMethods::key).toList()));
         if (found.size() > 1) {
             throw new IllegalArgumentException(
-                    "finds " + found.size() + " objects, among them " + names(found) + "; Fetch gives all of them");
+                    "found " + found.size() + " objects, including " + names(found) + "; use Fetch to get all of them");
         }
         return found.isEmpty() ? Value.NOTHING : JsonValues.of(found.getFirst());
     }

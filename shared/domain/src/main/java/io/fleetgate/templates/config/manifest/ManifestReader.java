@@ -37,7 +37,7 @@ public final class ManifestReader {
     private static final int MAX_CACHED_BYTES = 6 << 20;
 
     private static final Problem INVALID_NAME = Problem.error(
-            "metadata.name", Reason.INVALID, "is not a valid object name", "write one without slash and percent sign");
+            "metadata.name", Reason.INVALID, "is not a valid object name", "use a name without '/' and '%'");
 
     private final Map<String, ParsedManifest> cache;
     private final Map<String, ParsedManifest> parsedDocuments = new HashMap<>();
@@ -106,12 +106,12 @@ public final class ManifestReader {
     private void accept(Origin chunk, ParsedManifest parsed) {
         values += parsed.values();
         if (values > MAX_VALUES) {
-            refuseMore(chunk, MAX_VALUES + " values in the objects");
+            refuseMore(chunk, MAX_VALUES + " values in rendered objects");
             return;
         }
         bytes += parsed.bytes();
         if (bytes > MAX_BYTES) {
-            refuseMore(chunk, MAX_BYTES / MEBI + " MiB of memory for the objects");
+            refuseMore(chunk, MAX_BYTES / MEBI + " MiB of memory for rendered objects");
             return;
         }
         for (DocumentProblem problem : parsed.problems()) {
@@ -153,7 +153,7 @@ public final class ManifestReader {
                 Problem.error(
                         "",
                         Reason.DUPLICATE,
-                        "renders " + manifest.label() + ", which is rendered at " + earlier.label() + " already",
+                        "renders " + manifest.label() + ", which is already rendered at " + earlier.label(),
                         "render each object once"));
     }
 
@@ -162,6 +162,6 @@ public final class ManifestReader {
         errors.add(ManifestError.at(
                 origin,
                 Problem.error(
-                        "", Reason.TOO_LARGE, "is past the limit of " + limit + " of one config", "split the config")));
+                        "", Reason.TOO_LARGE, "exceeds the limit of " + limit + " per config", "split the config")));
     }
 }

@@ -18,7 +18,7 @@ public interface SchemaRule {
         @Override
         public Optional<String> unvalidated(Manifest manifest) {
             return Optional.of(
-                    "no schema of " + manifest.groupKind().kind() + " of " + manifest.apiVersion() + " is known");
+                    "no schema is available for " + manifest.groupKind().kind() + " in " + manifest.apiVersion());
         }
     };
 

@@ -82,7 +82,7 @@ public final class Meter {
     public void output(long length, long more) {
         if (kept + length + more > limits.output()) {
             throw TemplateException.limit("writes more than " + limits.output() + " characters"
-                    + (kept == 0 ? "" : ", together with what was written before"));
+                    + (kept == 0 ? "" : ", including the output of earlier templates"));
         }
         built(more);
     }
@@ -135,14 +135,14 @@ public final class Meter {
     /** Checks the call depth of snippets and macros. */
     public void calls(int count) {
         if (count > limits.calls()) {
-            throw TemplateException.limit("calls snippets and macros deeper than " + limits.calls() + " levels");
+            throw TemplateException.limit("nests snippet and macro calls deeper than " + limits.calls() + " levels");
         }
     }
 
     private void built(long units) {
         built += units;
         if (built > limits.built()) {
-            throw TemplateException.limit("builds more than " + limits.built() + " characters");
+            throw TemplateException.limit("builds strings of more than " + limits.built() + " characters in total");
         }
         read(units);
     }

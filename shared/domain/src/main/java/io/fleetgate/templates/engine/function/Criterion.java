@@ -61,7 +61,7 @@ final class Criterion {
         return switch (found) {
             case Value.Nothing _, Value.Whole _, Value.Decimal _, Value.Text _ -> found;
             case Value.Truth _, Value.Sequence _, Value.Mapping _ -> Value.of(JsonText.of(found, meter));
-            case Value.Receiver _ -> throw TemplateException.wrongValue("sorts by " + found.kind());
+            case Value.Receiver _ -> throw TemplateException.wrongValue("cannot sort by " + found.kind());
         };
     }
 

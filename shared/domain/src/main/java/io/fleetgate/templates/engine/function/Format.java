@@ -29,12 +29,12 @@ final class Format {
                 continue;
             }
             if (next == arguments.count()) {
-                throw TemplateException.wrongValue("has more directives than arguments");
+                throw TemplateException.wrongValue("the format has more verbs than arguments");
             }
             text.append(padded(written(directive, next++, arguments), directive));
         }
         if (next != arguments.count()) {
-            throw TemplateException.wrongValue("has fewer directives than arguments");
+            throw TemplateException.wrongValue("the format has fewer verbs than arguments");
         }
         return text.append(format.substring(from)).toString();
     }

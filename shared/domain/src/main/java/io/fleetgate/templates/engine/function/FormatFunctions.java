@@ -58,7 +58,7 @@ final class FormatFunctions {
     /** Formats with {@code digits} decimal places, or with as many as needed if it is negative. */
     static String fixed(Value number, long digits) {
         if (digits > MAX_DIGITS) {
-            throw TemplateException.wrongValue("writes more than " + MAX_DIGITS + " digits");
+            throw TemplateException.wrongValue("supports at most " + MAX_DIGITS + " decimal places");
         }
         if (digits < 0) {
             return Texts.of(Numbers.decimal(Numbers.number(number)));

@@ -17,20 +17,18 @@ public final class Functions {
     private static final Map<String, Signature> WITH_INTRINSICS = withIntrinsics();
     private static final Set<String> ACCEPT_UNDEFINED = Set.of("default", "coalesce", "fallback", "isNil");
 
-    private static final String NO_CACHE =
-            "nothing is kept from one rendering to the next; keep a value with set or var";
+    private static final String NO_CACHE = "values are not cached between renders; store the value with set or var";
 
     /** Upstream functions that this engine does not support, with their alternatives. */
     private static final Map<String, String> UNSUPPORTED = Map.of(
-            "now", "there is no clock, because the same input must give the same text; put the time into the input",
+            "now", "templates cannot read the clock, because rendering must be deterministic; pass the time as input",
             "unmarshal", "write unmarshalJSON or unmarshalYAML",
             "has_cached", NO_CACHE,
             "get_cached", NO_CACHE,
             "set_cached", NO_CACHE,
-            "namespace",
-                    "set changes a variable where it was defined, also from inside of a loop, and so does = in Scriggo",
+            "namespace", "use set, or = in Scriggo, which also changes an outer variable from inside a loop",
             "render", "write {% include 'name' %}",
-            "render_glob", "include the snippets one by one; they are named, never computed",
+            "render_glob", "include each snippet by its literal name",
             "print", "write {{ value }}",
             "println", "write {{ value }}");
 
@@ -43,7 +41,7 @@ public final class Functions {
     /** The error message for an unknown function, with an alternative if there is one. */
     public static String refusal(String name) {
         String alternative = UNSUPPORTED.get(name);
-        return "has no function, filter or macro \"" + name + "\"" + (alternative == null ? "" : ": " + alternative);
+        return "unknown function, filter or macro \"" + name + "\"" + (alternative == null ? "" : ": " + alternative);
     }
 
     /** The error message if a known function does not take this number of arguments. */
@@ -73,7 +71,7 @@ public final class Functions {
     public static Value call(String name, List<Value> arguments, Meter meter, FirstSeen seen) {
         Signature signature = WITH_INTRINSICS.get(name);
         if (signature == null) {
-            throw TemplateException.undefined("has no function \"" + name + "\"");
+            throw TemplateException.undefined("unknown function \"" + name + "\"");
         }
         try {
             return signature.function().apply(new Arguments(arguments, meter, seen));

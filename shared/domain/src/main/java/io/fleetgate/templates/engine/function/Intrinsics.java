@@ -98,7 +98,7 @@ public final class Intrinsics {
 
     private static long shift(long count) {
         if (count < 0) {
-            throw TemplateException.wrongValue("shifts by a negative number");
+            throw TemplateException.wrongValue("cannot shift by a negative number");
         }
         return count;
     }

@@ -48,7 +48,7 @@ final class PatternFunctions {
         List<Value> matching = new ArrayList<>();
         for (Value item : arguments.items(0)) {
             if (!(item instanceof Value.Text(String text))) {
-                throw TemplateException.wrongValue("matches " + item.kind() + " in a list of strings");
+                throw TemplateException.wrongValue("the list must contain only strings, but contains " + item.kind());
             }
             meter.elements(1);
             if (pattern.matcher(text, meter).matches()) {

@@ -67,7 +67,7 @@ final class SortFunctions {
             List<Value> several = argument instanceof Value.Sequence(var all) ? all : List.of(argument);
             for (Value one : several) {
                 if (!(one instanceof Value.Text(String text))) {
-                    throw TemplateException.wrongValue("sorts by " + one.kind() + " instead of a path");
+                    throw TemplateException.wrongValue("the sort key must be a path, but is " + one.kind());
                 }
                 criteria.add(Criterion.parse(text, arguments.meter()));
             }

@@ -46,7 +46,7 @@ final class TimeFunctions {
                     .toInstant(ZoneOffset.UTC)
                     .toString());
         } catch (DateTimeException e) {
-            throw TemplateException.wrongValue("there is no such date");
+            throw TemplateException.wrongValue("the date is invalid");
         }
     }
 
@@ -56,7 +56,7 @@ final class TimeFunctions {
             return Value.of(
                     Instant.ofEpochSecond(arguments.whole(0), nanoseconds).toString());
         } catch (DateTimeException | ArithmeticException e) {
-            throw TemplateException.wrongValue("there is no such time");
+            throw TemplateException.wrongValue("the time is invalid");
         }
     }
 

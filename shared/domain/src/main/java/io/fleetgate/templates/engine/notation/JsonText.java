@@ -28,7 +28,7 @@ public final class JsonText {
         switch (value) {
             case Value.Sequence(List<Value> items) -> items(items);
             case Value.Mapping(Map<String, Value> entries) -> fields(entries);
-            case Value.Receiver _ -> throw TemplateException.wrongValue("writes " + value.kind() + " as JSON");
+            case Value.Receiver _ -> throw TemplateException.wrongValue("cannot convert " + value.kind() + " to JSON");
             case Value.Nothing _, Value.Truth _, Value.Whole _, Value.Decimal _, Value.Text _ ->
                 text.append(Scalars.json(value));
         }

@@ -32,7 +32,7 @@ public final class YamlText {
         switch (value) {
             case Value.Sequence(List<Value> items) -> items(items, margin.isEmpty() ? "\n" : margin);
             case Value.Mapping(Map<String, Value> entries) -> fields(entries, margin.isEmpty() ? "\n" : margin);
-            case Value.Receiver _ -> throw TemplateException.wrongValue("writes " + value.kind() + " as YAML");
+            case Value.Receiver _ -> throw TemplateException.wrongValue("cannot convert " + value.kind() + " to YAML");
             case Value.Nothing _, Value.Truth _, Value.Whole _, Value.Decimal _, Value.Text _ ->
                 text.append(Scalars.yaml(value));
         }
@@ -66,7 +66,8 @@ public final class YamlText {
     private static String key(String name) {
         String key = Scalars.yaml(Value.of(name));
         if (key.length() > MAX_KEY_LENGTH) {
-            throw TemplateException.wrongValue("writes a key of more than " + MAX_KEY_LENGTH + " characters as YAML");
+            throw TemplateException.wrongValue(
+                    "cannot convert a key of more than " + MAX_KEY_LENGTH + " characters to YAML");
         }
         return key;
     }

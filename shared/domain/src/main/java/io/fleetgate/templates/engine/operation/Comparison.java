@@ -43,7 +43,7 @@ public final class Comparison {
         if (left instanceof Value.Text(String text) && right instanceof Value.Text(String other)) {
             return compare(text, other);
         }
-        throw TemplateException.wrongValue("asks which of " + left.kind() + " and " + right.kind() + " is greater");
+        throw TemplateException.wrongValue("cannot compare " + left.kind() + " with " + right.kind());
     }
 
     public int compare(String left, String right) {
@@ -64,7 +64,7 @@ public final class Comparison {
             }
             case Value.Mapping(Map<String, Value> entries) -> entries.containsKey(Texts.of(part));
             case Value.Truth _, Value.Whole _, Value.Decimal _, Value.Receiver _ ->
-                throw TemplateException.wrongValue("asks what " + whole.kind() + " contains");
+                throw TemplateException.wrongValue("cannot search in " + whole.kind());
         };
     }
 

@@ -61,7 +61,8 @@ public final class Infixes {
     /** Both ends are inclusive. */
     private Value range(Value left, Value right) {
         if (!(left instanceof Value.Whole(long first)) || !(right instanceof Value.Whole(long last))) {
-            throw TemplateException.wrongValue("counts from " + left.kind() + " to " + right.kind());
+            throw TemplateException.wrongValue(
+                    "a range needs two whole numbers, but got " + left.kind() + " and " + right.kind());
         }
         List<Value> numbers = new ArrayList<>();
         for (long number = first; number <= last; number++) {

@@ -15,22 +15,23 @@ public final class Members {
                 Value found = entries.get(Texts.of(name));
                 if (found == null) {
                     throw TemplateException.undefined(
-                            "has no field \"" + PrintableText.truncated(Texts.of(name), 80) + "\"");
+                            "undefined field \"" + PrintableText.truncated(Texts.of(name), 80) + "\"");
                 }
                 yield found;
             }
             case Value.Sequence(var items) -> {
                 if (!(name instanceof Value.Whole(long index))) {
-                    throw TemplateException.wrongValue("reads an element of a list by " + name.kind());
+                    throw TemplateException.wrongValue("a list index must be a whole number, but is " + name.kind());
                 }
                 if (index < 0 || index >= items.size()) {
-                    throw TemplateException.undefined("has no element " + index + " in a list of " + items.size());
+                    throw TemplateException.undefined(
+                            "index " + index + " is out of range for a list of length " + items.size());
                 }
                 yield items.get((int) index);
             }
-            case Value.Nothing _ -> throw TemplateException.undefined("reads a field of null");
+            case Value.Nothing _ -> throw TemplateException.undefined("cannot read a field of null");
             case Value.Truth _, Value.Whole _, Value.Decimal _, Value.Text _, Value.Receiver _ ->
-                throw TemplateException.wrongValue("reads a field of " + target.kind());
+                throw TemplateException.wrongValue("cannot read a field of " + target.kind());
         };
     }
 

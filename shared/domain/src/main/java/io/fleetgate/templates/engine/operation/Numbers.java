@@ -52,13 +52,13 @@ public final class Numbers {
             case Value.Whole(long number) -> number;
             case Value.Decimal(double number) -> number;
             case Value.Nothing _, Value.Truth _, Value.Text _, Value.Sequence _, Value.Mapping _, Value.Receiver _ ->
-                throw TemplateException.wrongValue("calculates with " + value.kind());
+                throw TemplateException.wrongValue("expected a number, but got " + value.kind());
         };
     }
 
     public static Value decimal(double number) {
         if (!Double.isFinite(number)) {
-            throw TemplateException.wrongValue("calculates a number that does not exist or is too large");
+            throw TemplateException.wrongValue("the result is undefined or too large");
         }
         return new Value.Decimal(number);
     }
@@ -74,7 +74,7 @@ public final class Numbers {
                     ? Value.of(onIntegers.applyAsLong(a, b))
                     : decimal(onDecimals.applyAsDouble(number(left), number(right)));
         } catch (ArithmeticException e) {
-            throw TemplateException.wrongValue("calculates a number that does not exist or is too large");
+            throw TemplateException.wrongValue("the result is undefined or too large");
         }
     }
 }

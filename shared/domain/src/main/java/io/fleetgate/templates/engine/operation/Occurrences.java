@@ -28,7 +28,7 @@ public final class Occurrences {
     /** @param part must not be empty */
     public Occurrences(String text, String part, Meter meter) {
         if (part.isEmpty()) {
-            throw new IllegalArgumentException("the part to search for is empty");
+            throw new IllegalArgumentException("the search string is empty");
         }
         this.text = text;
         this.part = part;

@@ -19,7 +19,8 @@ public final class Texts {
             case Value.Decimal(double number) -> plain(number);
             case Value.Text(String text) -> text;
             case Value.Sequence _, Value.Mapping _, Value.Receiver _ ->
-                throw TemplateException.wrongValue("writes " + value.kind() + " as text; use join, or write its parts");
+                throw TemplateException.wrongValue(
+                        "cannot print " + value.kind() + " as text; use join, or print its elements");
         };
     }
 

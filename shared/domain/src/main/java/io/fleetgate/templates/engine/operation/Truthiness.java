@@ -45,6 +45,6 @@ public final class Truthiness {
         if (value instanceof Value.Whole(long number)) {
             return number;
         }
-        throw TemplateException.wrongValue("asks of " + value.kind() + " whether it is even or odd");
+        throw TemplateException.wrongValue("cannot test whether " + value.kind() + " is even or odd");
     }
 }

@@ -27,7 +27,8 @@ public final class Utf8 {
         meter.read(text.length());
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (offset < 0 || offset >= bytes.length) {
-            throw TemplateException.undefined("has no byte " + offset + " in a string of " + bytes.length);
+            throw TemplateException.undefined(
+                    "byte index " + offset + " is out of range for a string of length " + bytes.length);
         }
         return Value.of(Byte.toUnsignedInt(bytes[(int) offset]));
     }
@@ -38,7 +39,7 @@ public final class Utf8 {
         meter.text(to - from);
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (from < to && (isInsideCharacter(bytes, from) || isInsideCharacter(bytes, to))) {
-            throw TemplateException.wrongValue("cuts a string in the middle of a character");
+            throw TemplateException.wrongValue("cannot slice a string in the middle of a character");
         }
         return new String(bytes, from, to - from, StandardCharsets.UTF_8);
     }

@@ -43,7 +43,7 @@ final class RegexReplace {
             meter.output(length, replaced.length());
             return replaced;
         } catch (TemplateException e) {
-            throw new TemplateException(e.fault(), "line " + number + " of what was rendered: " + e.text());
+            throw new TemplateException(e.fault(), "line " + number + " of the rendered output: " + e.text());
         }
     }
 }

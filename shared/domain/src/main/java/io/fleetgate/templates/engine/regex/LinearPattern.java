@@ -41,8 +41,7 @@ public final class LinearPattern {
             throw repeatsTooMuch();
         }
         if (cost.isEndless()) {
-            throw TemplateException.wrongValue(
-                    "a regular expression ignores the case of U+1C80 to U+1C88, which is not supported");
+            throw TemplateException.wrongValue("case-insensitive matching of U+1C80 to U+1C88 is not supported");
         }
         Pattern pattern = parsed(expression);
         if (pattern.programSize() > MAX_PROGRAM_SIZE) {
@@ -58,7 +57,7 @@ public final class LinearPattern {
     }
 
     private static TemplateException repeatsTooMuch() {
-        return TemplateException.limit("has a regular expression that repeats too much");
+        return TemplateException.limit("a regular expression has too many repetitions");
     }
 
     /** RE2/J fails with unrelated exceptions on some deeply nested or malformed expressions. */
@@ -66,9 +65,9 @@ public final class LinearPattern {
         try {
             return Pattern.compile(expression);
         } catch (PatternSyntaxException e) {
-            throw TemplateException.wrongValue("a regular expression is wrong: " + e.getDescription());
+            throw TemplateException.wrongValue("invalid regular expression: " + e.getDescription());
         } catch (StackOverflowError | IndexOutOfBoundsException | IllegalStateException e) {
-            throw TemplateException.wrongValue("a regular expression cannot be read");
+            throw TemplateException.wrongValue("a regular expression cannot be parsed");
         }
     }
 

@@ -74,7 +74,7 @@ record Elements(List<Value> items, List<Value> keys) {
                 yield pairs;
             }
             case Value.Truth _, Value.Whole _, Value.Decimal _, Value.Text _, Value.Receiver _ ->
-                throw TemplateException.wrongValue("loops over " + over.kind());
+                throw TemplateException.wrongValue("cannot loop over " + over.kind());
         };
     }
 }

@@ -126,7 +126,7 @@ final class Evaluator {
     private static Value variable(String name, Scope scope) {
         Value value = scope.get(name);
         if (value == null) {
-            throw TemplateException.undefined("has no variable \"" + name + "\"");
+            throw TemplateException.undefined("undefined variable \"" + name + "\"");
         }
         return value;
     }
@@ -159,10 +159,10 @@ final class Evaluator {
         List<Value> arguments = all(call.arguments(), scope);
         trace.at(call.position());
         if (!(target instanceof Value.Receiver receiver)) {
-            throw TemplateException.wrongValue("calls " + call.method() + " of " + target.kind());
+            throw TemplateException.wrongValue("cannot call " + call.method() + " on " + target.kind());
         }
         if (!receiver.methods().contains(call.method())) {
-            throw TemplateException.undefined("has no method \"" + call.method() + "\", only "
+            throw TemplateException.undefined("unknown method \"" + call.method() + "\"; use one of "
                     + String.join(", ", new TreeSet<>(receiver.methods())));
         }
         reads.touchExternalState();

@@ -77,7 +77,7 @@ public final class Renderer {
     private void template(String name, Scope scope, Output output) {
         Template template = library.templates().get(name);
         if (template == null) {
-            throw TemplateException.undefined("has no template \"" + name + "\"");
+            throw TemplateException.undefined("unknown template \"" + name + "\"");
         }
         meter.calls(trace.depth());
         trace.enter(name);
@@ -192,7 +192,7 @@ public final class Renderer {
     private void macro(Expression.MacroCall call, Scope caller, Output output) {
         Macro macro = library.macros().getOrDefault(trace.template(), Map.of()).get(call.macro());
         if (macro == null) {
-            throw TemplateException.undefined("has no macro \"" + call.macro() + "\"");
+            throw TemplateException.undefined("unknown macro \"" + call.macro() + "\"");
         }
         Map<String, Value> given = given(macro, call.arguments(), caller);
         trace.at(call.position());

@@ -32,13 +32,12 @@ final class Globs {
     /** The names that match, in alphabetical order. */
     List<String> matching(String pattern, SourcePosition position) throws SyntaxException {
         if (pattern.contains("[") || pattern.contains("\\")) {
-            throw SyntaxException.refused("render_glob knows only the wildcards * and ?", position);
+            throw SyntaxException.refused("render_glob supports only the wildcards * and ?", position);
         }
         try {
             return matches.computeIfAbsent(pattern, this::match);
         } catch (TemplateException e) {
-            throw new SyntaxException(
-                    TemplateErrorType.LIMIT, "has too many different patterns of render_glob", position);
+            throw new SyntaxException(TemplateErrorType.LIMIT, "has too many different render_glob patterns", position);
         }
     }
 

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The constructs of Scriggo that are out of scope, each with what to write instead. */
+/** The unsupported Scriggo constructs, each with its alternative. */
 enum Unsupported {
     CODE_BLOCK("{%% ... %%}", "write one tag for each statement"),
     CLOSURE("function literals", "write a macro or a loop"),
     RETURN("return", "put the rest of the macro in an if"),
-    GOROUTINE("go and defer", "leave the keyword out"),
+    GOROUTINE("go and defer", "remove the keyword"),
     CHANNEL("channels", "collect the values in a slice"),
     SWITCH("switch", "write if and else if"),
     GOTO("goto and labels", "write break or continue, with a variable for an outer loop"),
@@ -23,7 +23,7 @@ enum Unsupported {
     DEFAULT("the default operator", "write fallback(x, y)"),
     COMPUTED_NAME("render with a computed name", "write the name in quotes, or write render_glob"),
     SHARED_CHANGE(
-            "changes to a map or slice from elsewhere",
+            "changes to a map or slice that was created elsewhere",
             "change a copy, such as merge(m) or append([]any{}, xs...), and use that"),
     CAPTURE("macros that use a variable of their template", "pass the variable as an argument");
 
@@ -37,7 +37,7 @@ enum Unsupported {
         this.message = "unsupported Scriggo construct: " + construct + "; " + instead;
     }
 
-    /** Every use that tokens alone reveal. This also finds those inside code that the parser cannot read. */
+    /** Finds the uses that can be detected from tokens. This also finds those inside code that the parser cannot read. */
     static List<SyntaxException> usesIn(List<Token> tokens) {
         List<SyntaxException> uses = new ArrayList<>();
         for (int index = 0; index < tokens.size(); index++) {

@@ -11,10 +11,9 @@ import java.util.regex.Matcher;
 
 /** Checks that every inserted value is read back as the same string when the text is parsed as YAML. */
 public final class StructureCheck {
-    static final String STRUCTURE =
-            "writes a value that contains YAML structure; write it through quote, toYaml or raw";
+    static final String STRUCTURE = "writes a value that contains YAML structure; pipe it through quote, toYaml or raw";
     static final String OTHER_TYPE =
-            "writes a string that YAML would read as another type; write it through quote, toYaml or raw";
+            "writes a string that YAML would read as another type; pipe it through quote, toYaml or raw";
     private static final int CHARACTERS_PER_STEP = 4;
 
     private final Piece piece;

@@ -87,7 +87,7 @@ final class Cursor {
 
     SyntaxException unexpected(String wanted) {
         String found = isAtEnd() ? "the end of the template" : current().shown();
-        return SyntaxException.syntax("found " + found + " where " + wanted + " should be", position());
+        return SyntaxException.syntax("expected " + wanted + ", but found " + found, position());
     }
 
     void enter() throws SyntaxException {

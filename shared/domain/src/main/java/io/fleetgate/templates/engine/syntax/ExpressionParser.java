@@ -43,7 +43,7 @@ final class ExpressionParser {
     String variable() throws SyntaxException {
         Lexeme lexeme = cursor.expect(Token.Type.NAME, "a name");
         if (NO_VARIABLES.contains(lexeme.text())) {
-            throw SyntaxException.syntax("cannot give " + lexeme.text() + " another value", lexeme.position());
+            throw SyntaxException.syntax("cannot assign to " + lexeme.text(), lexeme.position());
         }
         return lexeme.text();
     }
@@ -94,7 +94,7 @@ final class ExpressionParser {
                 return operator;
             }
         }
-        throw SyntaxException.refused("has no operator \"" + lexeme.text() + "\" at this place", lexeme.position());
+        throw SyntaxException.refused("unexpected operator \"" + lexeme.text() + "\"", lexeme.position());
     }
 
     private Expression filter(Expression value) throws SyntaxException {
@@ -108,7 +108,7 @@ final class ExpressionParser {
     private Expression check(Expression operand, boolean negated) throws SyntaxException {
         Lexeme name = cursor.expect(Token.Type.NAME, "the name of a test");
         TestOperator test = TestOperator.named(name.text())
-                .orElseThrow(() -> SyntaxException.refused("has no test \"" + name.text() + "\"", name.position()));
+                .orElseThrow(() -> SyntaxException.refused("unknown test \"" + name.text() + "\"", name.position()));
         return new Expression.Check(operand, test, negated, name.position());
     }
 }

@@ -150,7 +150,7 @@ final class OperandParser {
         for (Argument argument : arguments) {
             if (!argument.name().isEmpty()) {
                 throw SyntaxException.refused(
-                        "takes no argument \"" + argument.name() + "\" by name in " + function.text(),
+                        function.text() + " does not take the named argument \"" + argument.name() + "\"",
                         function.position());
             }
             values.add(argument.value());

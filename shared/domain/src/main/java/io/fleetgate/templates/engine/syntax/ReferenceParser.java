@@ -82,6 +82,6 @@ final class ReferenceParser {
         if (expressions.expression() instanceof Expression.Literal(Value.Text(String template), SourcePosition _)) {
             return template;
         }
-        throw SyntaxException.refused("names another template by something else than a string", position);
+        throw SyntaxException.refused("the template name must be a string literal", position);
     }
 }

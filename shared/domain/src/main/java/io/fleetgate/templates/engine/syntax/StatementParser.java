@@ -65,8 +65,8 @@ final class StatementParser {
             case "from" -> references.importSome(tag.position());
             default ->
                 throw SyntaxException.refused(
-                        "has no tag \"" + tag.text()
-                                + "\" at this place; there are if, for, set, include, macro, import, from and verbatim",
+                        "unexpected tag \"" + tag.text()
+                                + "\"; the supported tags are if, for, set, include, macro, import, from and verbatim",
                         tag.position());
         }
     }

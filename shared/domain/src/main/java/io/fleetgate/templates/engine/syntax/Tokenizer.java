@@ -39,7 +39,7 @@ final class Tokenizer {
             throw SyntaxException.syntax(
                     e.getPebbleMessage(), line == null ? SourcePosition.START : SourcePosition.line(Math.max(1, line)));
         } catch (StackOverflowError | RuntimeException e) {
-            throw SyntaxException.syntax("cannot be read as a template", SourcePosition.START);
+            throw SyntaxException.syntax("cannot be parsed as a template", SourcePosition.START);
         }
     }
 

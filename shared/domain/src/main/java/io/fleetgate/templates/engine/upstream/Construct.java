@@ -11,7 +11,7 @@ enum Construct {
     RANGE_LOOP(
             "\\bfor\\s{1,9}NAME(\\s{0,9},\\s{0,9}NAME)?\\s{0,9}:=\\s{0,9}range\\b",
             "for _, x := range xs",
-            "for x in xs; of a map, x.key and x.value"),
+            "for x in xs; for a map, use x.key and x.value"),
     COUNTING_LOOP(
             "\\bfor\\s{1,9}NAME\\s{0,9}:=[^;%}]{0,200};[^;%}]{0,200};",
             "for i := 0; i < n; i++", "for i in 0..(n - 1), or for i in seq(n)"),
@@ -41,12 +41,15 @@ enum Construct {
             "\\brender\\s{0,9}(\\(|[\"`'A-Za-z_])",
             "render \"t\"",
             "{% include 't' %}, which sees the variables around it"),
-    INHERIT_CONTEXT("\\binherit_context\\b", "inherit_context", "nothing: a snippet sees the variables around it"),
+    INHERIT_CONTEXT(
+            "\\binherit_context\\b",
+            "inherit_context",
+            "the include without it; a snippet sees the variables around it"),
     SWITCH("\\{%-?\\s{0,9}(switch|case|select)\\b", "switch, case", "if and elseif"),
     BREAK(
             "\\{%-?\\s{0,9}(break|continue|return|goto|fallthrough)\\b",
-            "break, continue", "an if around what is left of the loop"),
-    GO("\\{%-?\\s{0,9}(go|defer)\\b", "go, defer", "nothing: a rendering is one sequence"),
+            "break, continue", "an if around the rest of the loop body"),
+    GO("\\{%-?\\s{0,9}(go|defer)\\b", "go, defer", "the call without the keyword; templates render sequentially"),
     RAW("\\{%-?\\s{0,9}raw\\b", "raw ... end", "verbatim ... endverbatim"),
     USING("\\{%-?\\s{0,9}using\\b|;\\s{0,9}using\\b", "using", "a macro"),
     FUNCTION("\\bfunc\\s{0,9}\\(", "func() { ... }", "a macro, or a tag for each statement"),

@@ -35,7 +35,7 @@ final class CertificateLists {
         FirstProblems hazards = new FirstProblems();
         Config.eachLine(content, time, line -> {
             if (HAZARD.matcher(line.text()).find()) {
-                hazards.add(file, line, "a path that is absolute or leaves the folder");
+                hazards.add(file, line, "a path that is absolute or leaves the configuration directory");
             }
         });
         return hazards.all();

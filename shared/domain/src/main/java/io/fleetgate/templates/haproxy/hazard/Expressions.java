@@ -41,7 +41,10 @@ final class Expressions {
         if (content.contains(IN_TEXT)) {
             Config.eachLine(content, time, line -> {
                 if (!areHarmlessIn(line.text())) {
-                    hazards.add(file, line, "an expression with a path that is absolute or leaves the folder");
+                    hazards.add(
+                            file,
+                            line,
+                            "an expression with a path that is absolute or leaves the configuration directory");
                 }
             });
         }

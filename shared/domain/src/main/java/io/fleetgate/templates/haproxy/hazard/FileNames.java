@@ -23,7 +23,7 @@ final class FileNames {
             if (name.length() > MAX_LENGTH || !SAFE.matcher(name).matches() || !name.equals(normalized(name))) {
                 hazards.add(new ProxyProblem(name, 0, "is not a plain relative path", ""));
             } else if (!taken.add(name) || isFolderOfAny(name, names) || name.startsWith(ProxyFiles.CONFIG + "/")) {
-                hazards.add(new ProxyProblem(name, 0, "is also the path of something else", ""));
+                hazards.add(new ProxyProblem(name, 0, "conflicts with the path of another file", ""));
             }
         }
         return hazards;

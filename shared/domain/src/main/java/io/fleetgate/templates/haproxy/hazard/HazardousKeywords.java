@@ -49,18 +49,18 @@ final class HazardousKeywords {
         section = Section.startedBy(positive).or(() -> section);
         String keyword = positive.keyword();
         if (keyword.startsWith(".") || keyword.startsWith("[")) {
-            return "a directive";
+            return "a preprocessor directive or a [scope]";
         }
         if (!positive.equals(line) && !NEGATED.contains(keyword)) {
-            return "\"" + line.keyword() + "\" before anything but \"option\" and \"log\"";
+            return "\"" + line.keyword() + "\" is allowed only before \"option\" and \"log\"";
         }
         boolean isIdentity = IDENTITY.contains(keyword)
                 && section.filter(Section.USERLIST::equals).isEmpty();
         if (REFUSED.contains(keyword) || keyword.startsWith(LUA) || isIdentity) {
-            return "\"" + keyword + "\" is not checked by HAProxy here";
+            return "\"" + keyword + "\" is not allowed";
         }
         if (keyword.equals("filter") && !FILTERS.contains(positive.word(1))) {
-            return "a filter with a configuration of its own";
+            return "a filter that may read files or load libraries";
         }
         return "";
     }

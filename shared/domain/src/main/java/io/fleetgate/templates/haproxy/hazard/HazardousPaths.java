@@ -60,7 +60,7 @@ final class HazardousPaths {
                 isHarmless = isHarmlessPath(word);
             }
             if (!isHarmless) {
-                return "a path that is absolute or leaves the folder";
+                return "a path that is absolute or leaves the configuration directory";
             }
         }
         return "";

@@ -27,7 +27,7 @@ final class HazardousText {
         for (Word word : line.words()) {
             if (word.isFromEnvironment()
                     || ENVIRONMENT_FETCH.matcher(word.text()).find()) {
-                return "a reference to the environment";
+                return "a reference to an environment variable";
             }
         }
         return "";

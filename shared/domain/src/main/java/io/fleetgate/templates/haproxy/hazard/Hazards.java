@@ -42,7 +42,7 @@ public final class Hazards {
     public static List<ProxyProblem> ofNames(Collection<String> names) {
         return names.stream()
                 .filter(name -> !name.equals(FileNames.normalized(name)))
-                .map(name -> new ProxyProblem(name, 0, "is not a path below the folder of the configuration", ""))
+                .map(name -> new ProxyProblem(name, 0, "is not a path inside the configuration directory", ""))
                 .toList();
     }
 

@@ -75,13 +75,14 @@ public final class WatchParser {
     }
 
     private void tooMany(String path, int size, int max, String fix) {
-        problems.add(Problem.error(path, Reason.TOO_LARGE, "has " + size + " entries, of at most " + max, fix));
+        problems.add(
+                Problem.error(path, Reason.TOO_LARGE, "has " + size + " entries, more than the limit of " + max, fix));
     }
 
     private Optional<Watch> watch(String store, WatchedResource written, List<ObjectPath> ignored) {
         String path = FieldName.below("spec.watchedResources", store);
         if (store.equals(PodWatch.STORE)) {
-            invalid(path, "is the store of the Pods that run HAProxy", "choose another name, or write podSelector");
+            invalid(path, "is reserved for the Pods that run HAProxy", "choose another name, or use spec.podSelector");
         }
         Optional<GroupVersionResource> resource = resource(written, path);
         List<ObjectPath> indexBy = indexBy(written, path);
@@ -110,7 +111,7 @@ public final class WatchParser {
             invalid(
                     path,
                     PrintableText.quoted(written.apiVersion()) + " and " + PrintableText.quoted(written.resources())
-                            + " name nothing that an API server serves",
+                            + " are not a valid API version and resource name",
                     "write them as kubectl api-resources shows them, without a subresource");
         }
         return resource;
@@ -122,7 +123,7 @@ public final class WatchParser {
                     path + ".indexBy",
                     Reason.REQUIRED,
                     "must have at least one entry",
-                    "write metadata.namespace and metadata.name, or whatever objects are looked up by"));
+                    "list the fields that templates look objects up by, such as metadata.namespace and metadata.name"));
         }
         return paths(written.indexBy(), path + ".indexBy");
     }
@@ -146,7 +147,7 @@ public final class WatchParser {
                 invalid(
                         path,
                         PrintableText.quoted(text) + " " + why,
-                        "write the names of fields with dots between them, such as metadata.labels['app']");
+                        "use field names separated by dots, such as metadata.labels['app']");
                 yield Optional.empty();
             }
         };
@@ -172,7 +173,7 @@ public final class WatchParser {
         }
         int equals = text.indexOf('=');
         if (equals < 0) {
-            invalid(path, PrintableText.quoted(text) + " names no value", "write path=value");
+            invalid(path, PrintableText.quoted(text) + " has no value", "write path=value");
             return null;
         }
         String value = text.substring(equals + 1);

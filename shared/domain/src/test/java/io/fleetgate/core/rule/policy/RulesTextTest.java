@@ -63,13 +63,13 @@ class RulesTextTest {
             {rules: {valid-selector: [warn]}}                  | line 1: rules.valid-selector: must be off or warn or enforce, but is "a list"; choose one of these
             {rules: {valid-selector: ~}}                       | line 1: rules.valid-selector: must be off or warn or enforce, but is "null"; choose one of these
             {rules: {valid-selector: {percent: 5}}}            | line 1: rules.valid-selector.percent: is not a known setting; remove it, or correct it to mode, namespaces
-            {rules: {valid-selector: {namespaces: {A_b: warn}}}} | line 1: rules.valid-selector.namespaces.A_b: must be the name of a namespace, but is "A_b"; write the exact name of one
-            {rules: {valid-selector: {namespaces: {'*': warn}}}} | line 1: rules.valid-selector.namespaces['*']: must be the name of a namespace, but is "*"; write the exact name of one
+            {rules: {valid-selector: {namespaces: {A_b: warn}}}} | line 1: rules.valid-selector.namespaces.A_b: must be the name of a namespace, but is "A_b"; use the exact name, without wildcards
+            {rules: {valid-selector: {namespaces: {'*': warn}}}} | line 1: rules.valid-selector.namespaces['*']: must be the name of a namespace, but is "*"; use the exact name, without wildcards
             {rules: {valid-selector: {namespaces: [a]}}}       | line 1: rules.valid-selector.namespaces: must be a map; write `namespace: mode` for each namespace
-            {rules: {blast-radius: {targets: -1}}}             | line 1: rules.blast-radius.targets: must be a whole number from 0 to 1000000, but is "-1"; write such a number, without quotes
-            {rules: {blast-radius: {percent: 101}}}            | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "101"; write such a number, without quotes
-            {rules: {blast-radius: {percent: '20'}}}           | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "20"; write such a number, without quotes
-            {rules: {blast-radius: {percent: 0.5}}}            | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "0.5"; write such a number, without quotes
+            {rules: {blast-radius: {targets: -1}}}             | line 1: rules.blast-radius.targets: must be a whole number from 0 to 1000000, but is "-1"; use a number in that range, without quotes
+            {rules: {blast-radius: {percent: 101}}}            | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "101"; use a number in that range, without quotes
+            {rules: {blast-radius: {percent: '20'}}}           | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "20"; use a number in that range, without quotes
+            {rules: {blast-radius: {percent: 0.5}}}            | line 1: rules.blast-radius.percent: must be a whole number from 0 to 100, but is "0.5"; use a number in that range, without quotes
             {rules: {types: warn}}                             | line 1: rules.types: must be enforce, but is "warn"; remove the setting, because this rule is always enforced
             {rules: {types: {namespaces: {a: off}}}}           | line 1: rules.types.namespaces.a: must be enforce, but is "off"; remove the setting, because this rule is always enforced
             {rules: {stays-terminating: enforce}}              | line 1: rules.stays-terminating: must be off or warn, but is "enforce"; choose one of these, because this rule never denies
@@ -113,7 +113,7 @@ class RulesTextTest {
     @Test
     void aSecondDocumentIsRefused() {
         assertThat(problems("rules: {}\n---\nrules: {}\n"))
-                .containsExactly("line 3: a second document begins here; keep one");
+                .containsExactly("line 3: only one YAML document is allowed; remove the second one");
     }
 
     @Test

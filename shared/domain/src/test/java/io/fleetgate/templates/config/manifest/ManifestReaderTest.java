@@ -37,8 +37,8 @@ class ManifestReaderTest {
 
         assertThat(manifests.errors())
                 .extracting(ManifestError::statement)
-                .containsExactly("spec.k8sResources.entry1, document 1, line 3: renders Deployment shop/web, which is"
-                        + " rendered at spec.k8sResources.entry0, document 1, line 1 already");
+                .containsExactly(
+                        "spec.k8sResources.entry1, document 1, line 3: renders Deployment shop/web, which is already rendered at spec.k8sResources.entry0, document 1, line 1");
     }
 
     @Test
@@ -131,7 +131,7 @@ class ManifestReaderTest {
                 .singleElement()
                 .extracting(ManifestError::statement)
                 .asString()
-                .endsWith("is past the limit of 400000 values in the objects of one config");
+                .endsWith("exceeds the limit of 400000 values in rendered objects per config");
         assertThat(manifests.parsedDocuments()).hasSizeLessThan(25);
     }
 
@@ -147,7 +147,7 @@ class ManifestReaderTest {
                 .singleElement()
                 .extracting(ManifestError::statement)
                 .asString()
-                .endsWith("is past the limit of 16 MiB of memory for the objects of one config");
+                .endsWith("exceeds the limit of 16 MiB of memory for rendered objects per config");
     }
 
     @Test
@@ -163,8 +163,7 @@ class ManifestReaderTest {
         assertThat(manifests.errors())
                 .extracting(ManifestError::statement)
                 .containsExactly(
-                        "spec.k8sResources.entry0, document 10001, line 40001: is past the limit of 10000 objects"
-                                + " of one config");
+                        "spec.k8sResources.entry0, document 10001, line 40001: exceeds the limit of 10000 objects per config");
     }
 
     @Test

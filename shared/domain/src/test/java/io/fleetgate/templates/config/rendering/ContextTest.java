@@ -73,11 +73,11 @@ class ContextTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-            {{ resources.ingresses.GetSingle("shop") }}      => GetSingle: finds 2 objects, among them shop/a, shop/b; Fetch gives all of them
+            {{ resources.ingresses.GetSingle("shop") }}      => GetSingle: found 2 objects, including shop/a, shop/b; use Fetch to get all of them
             {{ resources.ingresses.Fetch("a", "b", "c") }}   => Fetch: ingresses is looked up by 1 to 2 keys, not 3
             {{ resources.ingresses.Fetch([1]) }}             => Fetch: a key must be a string, but is a list
-            {{ resources.ingresses.List("shop") }}           => List: takes no keys; Fetch does
-            {{ resources.ingresses.Delete("shop", "a") }}    => has no method "Delete", only Fetch, GetSingle, List
+            {{ resources.ingresses.List("shop") }}           => List: takes no arguments; use Fetch to look up objects by key
+            {{ resources.ingresses.Delete("shop", "a") }}    => unknown method "Delete"; use one of Fetch, GetSingle, List
             {{ pathResolver.GetPath("x", "lua") }}           => GetPath: the kind must be map, file, cert or crt-list, but is "lua"
             {{ pathResolver.GetPath("x") }}                  => GetPath: takes file, kind, but got 1 argument
             {{ http.Fetch("http://169.254.169.254/") }}      => Fetch: "http://169.254.169.254/" is not in httpResources, and templates cannot access the network
@@ -114,8 +114,7 @@ class ContextTest {
                         ConfigRendering.Failed.class,
                         failed -> assertThat(failed.error().message())
                                 .isEqualTo(
-                                        "Register: maps/x is already registered with different content, of 1 instead of 2"
-                                                + " characters"));
+                                        "Register: maps/x is already registered with different content (1 characters before, 2 now)"));
     }
 
     @Test

@@ -31,15 +31,15 @@ class RenderingBudgetTest {
 
         assertThat(stopped(rendering))
                 .isEqualTo(
-                        "spec.files.f001: writes more than 4194304 characters, together with what was written before");
+                        "spec.files.f001: writes more than 4194304 characters, including the output of earlier templates");
     }
 
     @ParameterizedTest(name = "{0} by ten files: {1}")
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-            {% for i in seq(20) %}xxxxxx{% endfor %}              => writes more than 1000 characters, together with what was written before
-            {{ fileRegistry.Register("map", "NAME", 'x' | repeat(120)) }} => writes more than 1000 characters, together with what was written before
+            {% for i in seq(20) %}xxxxxx{% endfor %}              => writes more than 1000 characters, including the output of earlier templates
+            {{ fileRegistry.Register("map", "NAME", 'x' | repeat(120)) }} => writes more than 1000 characters, including the output of earlier templates
             {% set s = seq(50) %}{% for i in s %}{% for j in s %}{% endfor %}{% endfor %} => takes more than 20000 steps
-            {% for i in seq(40) %}{% set x = '600 x' ~ i %}{% endfor %} => builds more than 100000 characters
+            {% for i in seq(40) %}{% set x = '600 x' ~ i %}{% endfor %} => builds strings of more than 100000 characters in total
             """)
     void limitsApplyAcrossEntries(String template, String message) {
         String one = files(1, number -> of(template, number));
@@ -65,7 +65,7 @@ class RenderingBudgetTest {
 
         assertThat(render(files(1, _ -> loop), limits)).isInstanceOf(RenderedConfig.class);
         assertThat(stopped(render(files(1, _ -> loop.replace("seq(", "seq(4 * ")), limits)))
-                .endsWith("builds more than 100000 characters");
+                .endsWith("builds strings of more than 100000 characters in total");
     }
 
     @Test
@@ -82,7 +82,7 @@ class RenderingBudgetTest {
         ConfigRendering many = render(config, limits, ingresses);
 
         assertThat(few).isInstanceOf(RenderedConfig.class);
-        assertThat(stopped(many)).endsWith("builds more than 100000 characters");
+        assertThat(stopped(many)).endsWith("builds strings of more than 100000 characters in total");
     }
 
     private static ConfigRendering render(TemplateConfig config, RenderLimits limits, ObjectNode... ingresses) {
@@ -101,8 +101,8 @@ class RenderingBudgetTest {
             assertThat(stopped.entry().path()).isEqualTo("spec.files.f002");
             assertThat(stopped.index()).isZero();
             assertThat(stopped.message())
-                    .isEqualTo("line 1 of what was rendered: writes more than 1000 characters, together with what was"
-                            + " written before");
+                    .isEqualTo(
+                            "line 1 of the rendered output: writes more than 1000 characters, including the output of earlier templates");
         });
     }
 

@@ -48,15 +48,15 @@ class StatusPatchTest {
 
     @ParameterizedTest(name = "{0}: {1}")
     @CsvSource(delimiterString = " => ", quoteCharacter = '`', textBlock = """
-            statusPatch(i)                    => takes a watched object and a map, the status
+            statusPatch(i)                    => takes a watched object and a status map
             statusPatch(i, "ready")           => the status must be a map, but is a string
-            statusPatch(i, {"s": resources})  => holds an object with methods
+            statusPatch(i, {"s": resources})  => the status cannot contain an object with methods
             statusPatch("a", {})              => takes a watched object, but got a value without apiVersion
             statusPatch({"apiVersion": "v1", "kind": "", "metadata": {"name": "x"}}, {}) => takes a watched object, but got a value without kind
             statusPatch({"apiVersion": "v1", "kind": "Pod", "metadata": {}}, {})  => takes a watched object, but got a value without metadata.name
             statusPatch({"apiVersion": "v1", "kind": "Secret", "metadata": {"namespace": "kube-system", "name": "x"}}, {}) => Secret kube-system/x is not watched by the config
             statusPatch(i | merge({"kind": "Other"}), {}) => Other shop/a is not watched by the config
-            statusPatch(i, {}) ~ statusPatch(i, {"again": true}) => the status of Ingress shop/a is patched by spec.k8sResources.services already
+            statusPatch(i, {}) ~ statusPatch(i, {"again": true}) => the status of Ingress shop/a is already patched by spec.k8sResources.services
             """)
     void invalidPatchFailsTheRendering(String call, String message) {
         assertThat(check("{% for i in resources.ingresses.List() %}{{ " + call + " }}{% endfor %}"))
@@ -76,7 +76,7 @@ class StatusPatchTest {
                 .isInstanceOfSatisfying(
                         CheckResult.Invalid.class,
                         wrong -> assertThat(wrong.fault().message())
-                                .endsWith("the status of Ingress shop/a is patched by spec.k8sResources.one already"));
+                                .endsWith("the status of Ingress shop/a is already patched by spec.k8sResources.one"));
     }
 
     @Test
@@ -89,8 +89,8 @@ class StatusPatchTest {
         assertThat(check(config, elsewhere)).isInstanceOfSatisfying(CheckResult.Invalid.class, wrong -> {
             assertThat(wrong.fault().phase()).isEqualTo(Phase.SEMANTIC);
             assertThat(wrong.fault().message())
-                    .startsWith("spec.k8sResources.services, statusPatch: metadata.namespace: a config of"
-                            + " namespace bank cannot write into namespace shop");
+                    .startsWith(
+                            "spec.k8sResources.services, statusPatch: metadata.namespace: a config in namespace bank cannot write into namespace shop");
         });
     }
 

@@ -55,7 +55,7 @@ class PostProcessorsTest {
         assertThat(PostProcessors.of(List.of(new Written("regex_replace", Map.of("pattern", "a")))))
                 .isEqualTo(new Made.Refused(0, "needs the params pattern and replace"));
         assertThat(PostProcessors.of(List.of(replace("(", ""))))
-                .isEqualTo(new Made.Refused(0, "a regular expression is wrong: missing closing )"));
+                .isEqualTo(new Made.Refused(0, "invalid regular expression: missing closing )"));
     }
 
     @Test
@@ -64,7 +64,7 @@ class PostProcessorsTest {
 
         assertThat(grows.apply("a".repeat(10_000), meter(() -> false)))
                 .isEqualTo(new Processed.Failed(
-                        0, "line 1 of what was rendered: builds a string of more than 2097152 characters"));
+                        0, "line 1 of the rendered output: builds a string of more than 2097152 characters"));
     }
 
     @Test
@@ -82,7 +82,7 @@ class PostProcessorsTest {
 
         assertThat(second.apply("a\nb\nc\n", meter(() -> false)))
                 .isEqualTo(new Processed.Failed(
-                        1, "line 3 of what was rendered: builds a string of more than 2097152 characters"));
+                        1, "line 3 of the rendered output: builds a string of more than 2097152 characters"));
     }
 
     @Test

@@ -77,7 +77,7 @@ class HazardsTest {
     @Test
     void aProgramIsRefused() {
         assertThat(hazards("program a\n  command sleep 1\n"))
-                .containsExactly("haproxy.cfg:1: \"program\" is not checked by HAProxy here: program a");
+                .containsExactly("haproxy.cfg:1: \"program\" is not allowed: program a");
     }
 
     @ParameterizedTest
@@ -176,7 +176,7 @@ class HazardsTest {
         assertThat(hazards("userlist a\n  group g users b\n  user b password $6$x/../y$/z\n"))
                 .isEmpty();
         assertThat(hazards("userlist a\nUserlist b\n  user c password d\nglobal\n  user c\n"))
-                .containsExactly("haproxy.cfg:5: \"user\" is not checked by HAProxy here: user c");
+                .containsExactly("haproxy.cfg:5: \"user\" is not allowed: user c");
     }
 
     @Test
@@ -211,7 +211,8 @@ class HazardsTest {
 
     @Test
     void aFileCannotAlsoBeAFolder() {
-        assertThat(hazards("", Map.of("a", "", "a/b", ""))).containsExactly("a: is also the path of something else");
+        assertThat(hazards("", Map.of("a", "", "a/b", "")))
+                .containsExactly("a: conflicts with the path of another file");
     }
 
     @ParameterizedTest
@@ -221,7 +222,8 @@ class HazardsTest {
         String config = "frontend a\n  bind :443 ssl crt-list ./general//list\n";
 
         assertThat(hazards(config, Map.of("general/list", "certs/a.pem\n" + line + "\n")))
-                .containsExactly("general/list:2: a path that is absolute or leaves the folder: " + line);
+                .containsExactly(
+                        "general/list:2: a path that is absolute or leaves the configuration directory: " + line);
     }
 
     @Test

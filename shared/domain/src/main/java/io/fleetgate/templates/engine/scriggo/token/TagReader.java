@@ -31,7 +31,7 @@ final class TagReader {
         this.matcher = OPEN.matcher(source);
     }
 
-    /** The next tag, or null. A tag with a mistake ends with an error token and extends to the end of the source. */
+    /** The next tag, or null. An invalid tag ends with an error token and extends to the end of the source. */
     @Nullable
     Tag next() {
         if (!matcher.usePattern(OPEN).find(at)) {
@@ -134,7 +134,7 @@ final class TagReader {
         String shown = first > ' ' && first < 0x7f
                 ? "\"" + first + "\""
                 : "U+" + HexFormat.of().toHexDigits(first);
-        return new Token(Token.Type.ERROR, "has the character " + shown + ", which Scriggo does not use", position);
+        return new Token(Token.Type.ERROR, "has the character " + shown + ", which is not valid in Scriggo", position);
     }
 
     private boolean takes(Pattern pattern) {

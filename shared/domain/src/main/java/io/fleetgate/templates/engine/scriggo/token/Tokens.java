@@ -94,7 +94,7 @@ public final class Tokens {
         return SyntaxException.syntax(
                 current().type() == Token.Type.ERROR
                         ? current().text()
-                        : "found " + current().shown() + " where " + wanted + " should be",
+                        : "expected " + wanted + ", but found " + current().shown(),
                 position());
     }
 
