@@ -40,7 +40,7 @@ final class ConfigControllers implements ControllerGroup {
                 new WatchedConfigController.Settings(config.configScope(), PodNamespace.in(PodNamespace.FILE)),
                 gateway);
         this.coordinator = new Coordinator(
-                new Coordinator.Parts(clients, configs, gateway, events, events::repaired),
+                new Coordinator.Parts(clients, configs, gateway, events::performed, events::repaired),
                 new Coordinator.Settings(
                         config.scope(),
                         config.configScope(),

@@ -24,20 +24,18 @@ import io.fleetgate.operator.rollout.reconcile.FleetMetrics;
 import io.fleetgate.operator.rollout.reconcile.FleetReconciler;
 import io.fleetgate.operator.rollout.reconcile.Handoffs;
 import io.fleetgate.operator.rollout.reconcile.ObjectReconciler;
-import io.fleetgate.operator.rollout.reconcile.ReconcileMetrics;
 import io.fleetgate.operator.rollout.reconcile.StepObserver;
-import io.fleetgate.operator.rollout.reconcile.WriteThrough;
 import io.fleetgate.operator.rollout.renderer.ChartPublisher;
 import io.fleetgate.operator.rollout.renderer.Renderer;
 import io.fleetgate.operator.rollout.tag.AbandonedTags;
 import io.fleetgate.operator.rollout.tag.GracePeriod;
 import io.fleetgate.operator.rollout.tag.TagCleanup;
 import io.fleetgate.operator.rollout.tag.TagDeletion;
-import io.fleetgate.operator.runtime.events.EventRecorder;
+import io.fleetgate.operator.runtime.controller.ReconcileMetrics;
 import io.fleetgate.operator.runtime.gateway.Fence;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
-import io.fleetgate.operator.runtime.gateway.WriteLimits;
+import io.fleetgate.operator.runtime.gateway.WriteThrough;
 import io.fleetgate.operator.runtime.health.Metrics;
 import io.fleetgate.operator.runtime.leader.ControllerGroup;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
@@ -55,14 +53,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/**
- * Wires the rollout controllers to the fleet cache and the write gateway. If the scope has none of them, nothing is
- * watched, and only the gateway and the metrics are used.
- */
+/** Wires the rollout controllers to the fleet cache. If the scope has none of them, nothing is watched and only the metrics remain. */
 final class FleetControllers implements ControllerGroup {
 
     private final FleetStore store;
-    private final KubernetesClient writer;
+    private final KubernetesClient reader;
     private final WriteGateway gateway;
     private final RegistryClient registries;
     private final TagCleanup tags;
@@ -82,20 +77,21 @@ final class FleetControllers implements ControllerGroup {
             RegistrySettings registries,
             Scope scope,
             Tenancy tenancy,
-            WriteLimits writes,
+
             Duration resync) {}
 
     /**
      * Starts watching the fleet. Nothing is written until this replica is the leader.
      *
      * @param clients creates API clients, which are closed with the controllers
-     * @param fence checked before every write
+     * @param fence checked before every registry request
      * @param observer notified of every write
      */
     FleetControllers(
             Supplier<KubernetesClient> clients,
             Settings settings,
             Capacity capacity,
+            WriteGateway gateway,
             Fence fence,
             StepObserver observer,
             MeterRegistry registry) {
@@ -108,8 +104,9 @@ final class FleetControllers implements ControllerGroup {
                 settings.reads(),
                 eventHandler,
                 Optional.of(capacity));
-        this.writer = clients.get();
-        this.gateway = new WriteGateway(writer, fence, new WriteThrough(store), settings.writes(), registry);
+        this.reader = clients.get();
+        this.gateway = gateway;
+        gateway.addObserver(new WriteThrough(store));
         this.registries = new RegistryClient(
                 settings.registries().network(), settings.registries().tokenServers(), fence);
         this.tags = tagCleanup(settings.registries(), eventHandler, registry);
@@ -124,8 +121,10 @@ final class FleetControllers implements ControllerGroup {
                 new ObjectReconciler(
                         this::snapshot, settings.rollout(), settings.scope(), handoffs, gateway, tags, observer),
                 item -> render(item, settings.scope()));
-        reconciler.start(settings.writes().atOnce(), settings.resync());
-        ReconcileMetrics.addTo(registry, reconciler, store, this::isQuiet);
+        reconciler.start(gateway.atOnce(), settings.resync());
+        ReconcileMetrics metrics = new ReconcileMetrics(registry);
+        reconciler.measure(metrics, this::isQuiet);
+        metrics.addCache(store);
         FleetMetrics.addTo(registry, this::snapshot);
         Gauge.builder(Metrics.MEMORY_USAGE, capacity::usage)
                 .description("Used share of the memory for the cache. At 1 the operator stops reconciling.")
@@ -135,15 +134,15 @@ final class FleetControllers implements ControllerGroup {
     private TagCleanup tagCleanup(RegistrySettings settings, FleetEventHandler eventHandler, MeterRegistry registry) {
         return new TagCleanup(
                 settings.tagGracePeriod()
-                        .map(_ -> new TagDeletion(writer, registries, eventHandler::enqueue, registry)),
+                        .map(_ -> new TagDeletion(reader, registries, eventHandler::enqueue, registry)),
                 new GracePeriod(settings.tagGracePeriod().orElse(Duration.ZERO), eventHandler::enqueue),
-                new AbandonedTags(new ApiServer(writer), registry));
+                new AbandonedTags(new ApiServer(reader), registry));
     }
 
     private Renderer renderer(ChartNaming naming, RolloutPolicy policy, StepObserver observer, MeterRegistry registry) {
         Renderer started = new Renderer(
                 () -> new ResolvedFleet(snapshot(), policy),
-                new ChartPublisher(registries, new RegistrySecrets(new ApiServer(writer)), naming, registry),
+                new ChartPublisher(registries, new RegistrySecrets(new ApiServer(reader)), naming, registry),
                 write -> {
                     Outcome outcome = gateway.perform(write);
                     observer.performed(write, outcome, snapshot());
@@ -174,16 +173,6 @@ final class FleetControllers implements ControllerGroup {
     private static List<Projection<?>> projections() {
         return Stream.concat(FleetIndexes.ALL.stream(), FleetCounts.all().stream())
                 .toList();
-    }
-
-    /** Starts sending the recorder's Events through the write gateway. */
-    void send(EventRecorder events) {
-        events.start(gateway::perform);
-    }
-
-    /** The write gateway, which the other controllers of the process share. */
-    WriteGateway gateway() {
-        return gateway;
     }
 
     @Override
@@ -234,24 +223,15 @@ final class FleetControllers implements ControllerGroup {
         return store.snapshot();
     }
 
-    /** Finishes in-flight writes. */
     @Override
     public void close() {
         reconciler.close();
         renderer.ifPresent(Renderer::close);
         tags.close();
         registries.close();
-        drain();
+
         store.close();
         handoffs.ifPresent(Handoffs::close);
-        writer.close();
-    }
-
-    private void drain() {
-        try {
-            boolean _ = gateway.drain(WriteGateway.DRAIN_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        reader.close();
     }
 }

@@ -7,16 +7,19 @@ import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.config.PodNamespace;
 import io.fleetgate.cluster.memory.Capacity;
 import io.fleetgate.cluster.watch.ReadTimeouts;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.config.ControllerName;
-import io.fleetgate.operator.config.LeaseConfig;
 import io.fleetgate.operator.config.OperatorConfig;
+import io.fleetgate.operator.rollout.events.RolloutEvents;
 import io.fleetgate.operator.rollout.reconcile.StepLog;
 import io.fleetgate.operator.runtime.events.EventRecorder;
+import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.health.HealthServer;
 import io.fleetgate.operator.runtime.health.Metrics;
 import io.fleetgate.operator.runtime.leader.ControllerGroup;
 import io.fleetgate.operator.runtime.leader.LeaderMetrics;
 import io.fleetgate.operator.runtime.leader.Leadership;
+import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.operator.runtime.leader.LeaseElection;
 import io.fleetgate.operator.runtime.leader.Listeners;
 import io.fleetgate.operator.runtime.leader.OnlyReplica;
@@ -33,6 +36,7 @@ import java.util.stream.Stream;
 /** Wires the components of the operator process. */
 final class Operator implements AutoCloseable {
     private final Leadership leadership;
+    private final WriteGateway gateway;
     private final List<ControllerGroup> groups;
     private final HealthServer health;
     private final EventRecorder events;
@@ -51,7 +55,17 @@ final class Operator implements AutoCloseable {
         ReplicaIdentity replica = ReplicaIdentity.create();
         this.leadership = leadership(config, replica);
         this.events = new EventRecorder(replica.text(), metrics.registry());
-        this.groups = config.scope().controllers().contains(ControllerName.TENANTS)
+        boolean isProvisioner = config.scope().controllers().contains(ControllerName.TENANTS);
+        this.gateway = new WriteGateway(
+                isProvisioner
+                        ? ClusterClient.createForImpersonation(config.kubeconfig())
+                        : ClusterClient.create(config.kubeconfig()),
+                leadership,
+                OperatorAccess::isDeclaredWrite,
+                config.writes(),
+                metrics.registry());
+        events.start(gateway::perform);
+        this.groups = isProvisioner
                 ? List.of(provisioner(config, metrics.registry()))
                 : controllers(config, metrics.registry());
         LeaderMetrics.addTo(metrics.registry(), leadership);
@@ -72,11 +86,12 @@ final class Operator implements AutoCloseable {
         }
     }
 
-    /** Gives up leadership first, then stops the other components. */
+    /** Gives up leadership and finishes in-flight writes, then stops the other components. */
     @Override
     public void close() {
         leadership.close();
         events.close();
+        gateway.close();
         groups.reversed().forEach(ControllerGroup::close);
         health.close();
     }
@@ -85,12 +100,8 @@ final class Operator implements AutoCloseable {
         return new Provisioner(
                 ClusterClient.createForImpersonation(config.kubeconfig()),
                 new Provisioner.Settings(
-                        config.tenants(),
-                        config.scope(),
-                        ReadTimeouts.within(config.staleAfter()),
-                        config.writes(),
-                        config.resync()),
-                leadership,
+                        config.tenants(), config.scope(), ReadTimeouts.within(config.staleAfter()), config.resync()),
+                gateway,
                 events,
                 registry);
     }
@@ -104,19 +115,19 @@ final class Operator implements AutoCloseable {
                         config.registries(),
                         config.scope(),
                         config.tenants().tenancy(),
-                        config.writes(),
                         config.resync()),
                 Capacity.of("operator"),
+                gateway,
                 leadership,
-                new StepLog().and(events),
+                new StepLog().and(RolloutEvents.recordedBy(events)),
                 registry);
-        fleet.send(events);
+
         Optional<ConfigControllers> configs =
                 config.scope().controllers().contains(ControllerName.HAPROXYTEMPLATECONFIG)
-                        ? Optional.of(new ConfigControllers(config, fleet.gateway(), events, registry))
+                        ? Optional.of(new ConfigControllers(config, gateway, events, registry))
                         : Optional.empty();
         WebhookControllers webhook =
-                new WebhookControllers(config, fleet.gateway(), PodNamespace.in(PodNamespace.FILE), registry);
+                new WebhookControllers(config, gateway, PodNamespace.in(PodNamespace.FILE), registry);
         Runnable afterWrite = () -> configs.ifPresent(ConfigControllers::enqueueWebhookConfig);
         return Stream.of(
                         Optional.of(fleet),

@@ -7,17 +7,21 @@ import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.memory.Capacity;
 import io.fleetgate.cluster.memory.FakeHeap;
 import io.fleetgate.cluster.watch.ReadTimeouts;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.operator.config.ControllerName;
-import io.fleetgate.operator.config.LeaseConfig;
 import io.fleetgate.operator.config.RegistrySettings;
 import io.fleetgate.operator.config.Scope;
 import io.fleetgate.operator.oci.TokenServers;
 import io.fleetgate.operator.oci.http.Network;
+import io.fleetgate.operator.rollout.events.RolloutEvents;
 import io.fleetgate.operator.rollout.reconcile.StepObserver;
 import io.fleetgate.operator.runtime.events.EventRecorder;
+import io.fleetgate.operator.runtime.gateway.Fence;
+import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
 import io.fleetgate.operator.runtime.leader.Leadership;
+import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.operator.runtime.leader.LeaseElection;
 import io.fleetgate.operator.runtime.leader.OnlyReplica;
 import io.fleetgate.operator.runtime.leader.ReplicaIdentity;
@@ -54,6 +58,7 @@ public final class RunningControllers implements AutoCloseable {
     private final InMemoryApiServer server;
     private final Leadership leadership;
     private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+    private final WriteGateway gateway;
     private final FleetControllers controllers;
 
     public RunningControllers(InMemoryApiServer server) {
@@ -112,8 +117,13 @@ public final class RunningControllers implements AutoCloseable {
     private static RunningControllers withEvents(InMemoryApiServer server, RegistrySettings registries) {
         EventRecorder events = new EventRecorder("test", new SimpleMeterRegistry());
         RunningControllers running = new RunningControllers(
-                server, new OnlyReplica(), TIMEOUT, ReadTimeouts.within(STALE_AFTER), registries, events);
-        running.controllers.send(events);
+                server,
+                new OnlyReplica(),
+                TIMEOUT,
+                ReadTimeouts.within(STALE_AFTER),
+                registries,
+                RolloutEvents.recordedBy(events));
+        events.start(running.gateway::perform);
         return running;
     }
 
@@ -142,6 +152,13 @@ public final class RunningControllers implements AutoCloseable {
             Tenancy tenancy) {
         this.server = server;
         this.leadership = leadership;
+        Fence fence = () -> Collections.min(List.of(leadership.left(), requestTimeout));
+        gateway = new WriteGateway(
+                ClusterClient.create(server.clientConfig(), HTTP),
+                fence,
+                OperatorAccess::isDeclaredWrite,
+                new WriteLimits(16, 100_000),
+                metrics);
         controllers = new FleetControllers(
                 () -> ClusterClient.create(server.clientConfig(), HTTP),
                 new FleetControllers.Settings(
@@ -150,11 +167,11 @@ public final class RunningControllers implements AutoCloseable {
                         registries,
                         new Scope(EnumSet.allOf(ControllerName.class), Set.of()),
                         tenancy,
-                        new WriteLimits(16, 100_000),
                         Duration.ofHours(1)),
                 // Many controllers share this JVM, and none may pause the others to measure its heap.
                 new Capacity(new FakeHeap(), System::nanoTime, "operator"),
-                () -> Collections.min(List.of(leadership.left(), requestTimeout)),
+                gateway,
+                fence,
                 observer,
                 metrics);
         leadership.start(controllers.leadershipListener());
@@ -228,6 +245,7 @@ public final class RunningControllers implements AutoCloseable {
     @Override
     public void close() {
         leadership.close();
+        gateway.close();
         controllers.close();
     }
 

@@ -1,6 +1,7 @@
 package io.fleetgate.operator.access;
 
 import io.fleetgate.admission.Feature;
+import io.fleetgate.operator.runtime.gateway.Permission;
 import java.util.List;
 import java.util.stream.Stream;
 

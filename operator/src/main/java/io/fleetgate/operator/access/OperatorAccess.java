@@ -6,6 +6,7 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.write.StepType;
 import io.fleetgate.operator.config.CertificateSettings;
+import io.fleetgate.operator.runtime.gateway.Permission;
 import io.fleetgate.rollout.reconcile.WritableKinds;
 import io.fleetgate.templates.webhookconfig.WebhookConfigDocument;
 import io.fleetgate.tenancy.Tenancy;

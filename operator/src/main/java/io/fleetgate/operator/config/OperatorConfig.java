@@ -5,6 +5,7 @@ import io.fleetgate.cluster.config.FleetSettings;
 import io.fleetgate.cluster.config.ScopeSettings;
 import io.fleetgate.cluster.config.TenancySettings;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
+import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.process.ListenAddress;
 import io.fleetgate.process.ParsedConfig;
 import io.fleetgate.process.Setting;
@@ -90,7 +91,7 @@ public record OperatorConfig(
     /** Every setting, in the order of the help text. */
     public static final List<Setting> SETTINGS = Stream.of(
                     List.of(LISTEN, CERT_DIR, FleetSettings.KUBECONFIG, FleetSettings.STALE_AFTER),
-                    LeaseConfig.SETTINGS,
+                    LeaseSettings.SETTINGS,
                     Scope.SETTINGS,
                     FeatureSettings.ALL,
                     ScopeSettings.ALL,
@@ -108,7 +109,7 @@ public record OperatorConfig(
         SettingValues values = new SettingValues(given);
         ListenAddress listen = values.address("listen");
         Duration staleAfter = FleetSettings.staleAfter(values);
-        Optional<LeaseConfig> lease = LeaseConfig.of(values);
+        Optional<LeaseConfig> lease = LeaseSettings.of(values);
         Scope scope = Scope.of(values);
         ScopePolicy configScope = ScopeSettings.policy(values);
         OperatorConfig config = new OperatorConfig(

@@ -44,7 +44,7 @@ record ClaimWriter(WriteGateway gateway, Supplier<Snapshot> store, EventRecorder
         }
         Outcome outcome = gateway.perform(step.get());
         if (!decision.state().isProvisioned() || outcome instanceof Outcome.Refused) {
-            events.performed(step.get(), outcome, store.get());
+            events.performed(step.get(), outcome);
         }
         return ProvisionError.of(step.get().id(), outcome);
     }

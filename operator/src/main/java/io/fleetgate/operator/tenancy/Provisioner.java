@@ -9,15 +9,13 @@ import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.Scope;
-import io.fleetgate.operator.rollout.reconcile.ReconcileMetrics;
-import io.fleetgate.operator.rollout.reconcile.Resync;
-import io.fleetgate.operator.rollout.reconcile.WriteThrough;
 import io.fleetgate.operator.runtime.controller.Controller;
+import io.fleetgate.operator.runtime.controller.ReconcileMetrics;
 import io.fleetgate.operator.runtime.controller.ReconcileResult;
+import io.fleetgate.operator.runtime.controller.Resync;
 import io.fleetgate.operator.runtime.events.EventRecorder;
-import io.fleetgate.operator.runtime.gateway.Fence;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
-import io.fleetgate.operator.runtime.gateway.WriteLimits;
+import io.fleetgate.operator.runtime.gateway.WriteThrough;
 import io.fleetgate.operator.runtime.leader.ControllerGroup;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
 import io.fleetgate.operator.runtime.queue.WorkQueue;
@@ -40,7 +38,7 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
     private final Settings settings;
     private final ForceDeletedClaims forceDeleted;
     private final FleetStore store;
-    private final WriteGateway gateway;
+
     private final NamespaceReconciler reconciler;
 
     /**
@@ -48,11 +46,15 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
      *
      * @param scope the claimed namespaces that this process manages
      */
-    public record Settings(TenantPolicy policy, Scope scope, ReadTimeouts reads, WriteLimits writes, Duration resync) {}
+    public record Settings(TenantPolicy policy, Scope scope, ReadTimeouts reads, Duration resync) {}
 
-    /** Starts the watches and the event recorder. Closes the client when closed. */
+    /** Starts the watches. Closes the client when closed. */
     public Provisioner(
-            KubernetesClient client, Settings settings, Fence fence, EventRecorder events, MeterRegistry registry) {
+            KubernetesClient client,
+            Settings settings,
+            WriteGateway gateway,
+            EventRecorder events,
+            MeterRegistry registry) {
         this.settings = settings;
         this.forceDeleted = new ForceDeletedClaims(settings.policy());
         this.store = FleetStore.start(
@@ -64,7 +66,7 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
                     forceDeleted.changed(change);
                     enqueue(TenantEventHandler.of(change));
                 });
-        this.gateway = new WriteGateway(client, fence, new WriteThrough(store), settings.writes(), registry);
+        gateway.addObserver(new WriteThrough(store));
         this.reconciler = new NamespaceReconciler(
                 store::snapshot,
                 forceDeleted,
@@ -72,10 +74,10 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
                 new BoundaryWriter(
                         gateway, store, new ApiServer(client), settings.policy().delegateUser()),
                 new ClaimWriter(gateway, store::snapshot, events));
-        events.start(gateway::perform);
+
         measure(registry);
         resync.start(this::enqueueAll, settings.resync());
-        controller.start(settings.writes().atOnce(), Thread.ofVirtual());
+        controller.start(gateway.atOnce(), Thread.ofVirtual());
     }
 
     @Override
@@ -122,7 +124,7 @@ public final class Provisioner implements ControllerGroup, LeadershipListener {
     }
 
     private void measure(MeterRegistry registry) {
-        ReconcileMetrics.addTo(registry, store);
+        new ReconcileMetrics(registry).addCache(store);
         Gauge.builder("fleetgate.operator.tenants.failing", controller::failing)
                 .description("Tenant namespaces whose last reconcile failed.")
                 .register(registry);

@@ -12,9 +12,9 @@ import io.fleetgate.cluster.watch.ReadTimeouts;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.Scope;
-import io.fleetgate.operator.runtime.gateway.Unheard;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
 import io.fleetgate.operator.templates.coordinator.ConfigStore;
@@ -75,13 +75,12 @@ public final class Replica implements AutoCloseable {
         WriteGateway gateway = new WriteGateway(
                 client,
                 () -> isLeading ? setup.requestTimeout() : Duration.ZERO,
-                new Unheard(),
+                OperatorAccess::isDeclaredWrite,
                 new WriteLimits(setup.writesAtOnce(), 100_000),
                 metrics);
         Scope scope = new Scope(Set.of(ControllerName.HAPROXYTEMPLATECONFIG), Set.of(namespace));
         this.coordinator = new Coordinator(
-                new Coordinator.Parts(
-                        this::client, configs, gateway, (_, _, _) -> {}, (_, repair) -> repairs.add(repair)),
+                new Coordinator.Parts(this::client, configs, gateway, (_, _) -> {}, (_, repair) -> repairs.add(repair)),
                 new Coordinator.Settings(scope, setup.policy(), setup.tenancy(), reads, Duration.ofMillis(10)),
                 metrics);
     }

@@ -7,6 +7,7 @@ import io.fleetgate.certs.pem.PemCertificates;
 import io.fleetgate.operator.oci.TokenServers;
 import io.fleetgate.operator.oci.http.Network;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
+import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.process.ParsedConfig;
 import io.fleetgate.process.Setting;
 import io.fleetgate.rollout.chart.helm.ChartNaming;

@@ -8,11 +8,13 @@ import io.fleetgate.core.document.Limits;
 import io.fleetgate.core.object.KindCatalog;
 import io.fleetgate.fixture.Shipped;
 import io.fleetgate.operator.RunningControllers;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.apiserver.Call;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.Scope;
 import io.fleetgate.operator.runtime.events.EventRecorder;
+import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
 import io.fleetgate.operator.tenancy.Provisioner;
 import io.fleetgate.tenancy.TenancyKinds;
@@ -75,21 +77,28 @@ final class ScriptedSite implements AutoCloseable {
         metrics = new SimpleMeterRegistry();
         Duration minute = Duration.ofMinutes(1);
         EventRecorder events = new EventRecorder("test", metrics);
+        WriteGateway gateway = new WriteGateway(
+                ClusterClient.create(server.clientConfig()),
+                () -> requestTimeout,
+                OperatorAccess::isDeclaredWrite,
+                new WriteLimits(4, 100_000),
+                metrics);
+        events.start(gateway::perform);
         Provisioner provisioner = new Provisioner(
                 ClusterClient.create(server.clientConfig()),
                 new Provisioner.Settings(
                         policy,
                         new Scope(Set.of(ControllerName.TENANTS), Set.of()),
                         new ReadTimeouts(minute.multipliedBy(3), requestTimeout, minute, minute.multipliedBy(2)),
-                        new WriteLimits(4, 100_000),
                         Duration.ofHours(1)),
-                () -> requestTimeout,
+                gateway,
                 events,
                 metrics);
         provisioner.onStarted();
         stop = () -> {
             events.close();
             provisioner.close();
+            gateway.close();
         };
     }
 

@@ -8,9 +8,9 @@ import io.fleetgate.api.haptic.HapticKinds;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.cluster.watch.ReadTimeouts;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.operator.runtime.gateway.Fence;
-import io.fleetgate.operator.runtime.gateway.Unheard;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.gateway.WriteLimits;
 import io.fleetgate.operator.templates.coordinator.ConfigStore;
@@ -39,7 +39,11 @@ class WatchedConfigControllerIT {
     private final KubernetesClient writing = ClusterClient.create(server.clientConfig());
 
     private final WriteGateway gateway = new WriteGateway(
-            writing, new AlwaysOpen(), new Unheard(), new WriteLimits(1, 100), new SimpleMeterRegistry());
+            writing,
+            new AlwaysOpen(),
+            OperatorAccess::isDeclaredWrite,
+            new WriteLimits(1, 100),
+            new SimpleMeterRegistry());
 
     @AutoClose
     private final ConfigStore configs =

@@ -3,12 +3,14 @@ package io.fleetgate.operator.rollout.reconcile;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.queue.Priority;
 import io.fleetgate.operator.runtime.controller.Controller;
+import io.fleetgate.operator.runtime.controller.ReconcileMetrics;
 import io.fleetgate.operator.runtime.controller.ReconcileResult;
+import io.fleetgate.operator.runtime.controller.Resync;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
-import io.fleetgate.operator.runtime.queue.QueueDepth;
 import io.fleetgate.operator.runtime.queue.RepeatLimiter;
 import io.fleetgate.operator.runtime.queue.WorkQueue;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,13 +80,9 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
         return isOn && eventHandler.isQuiet() && queue.depth().isEmpty() && eventHandler.isQuiet();
     }
 
-    public QueueDepth depth() {
-        return queue.depth();
-    }
-
-    /** The number of keys whose last reconcile failed. */
-    public int failing() {
-        return controller.failing();
+    /** Registers the gauges of the work queue. */
+    public void measure(ReconcileMetrics metrics, BooleanSupplier isQuiet) {
+        metrics.addQueue(queue, controller, isQuiet);
     }
 
     @Override

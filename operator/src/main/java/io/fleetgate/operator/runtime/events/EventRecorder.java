@@ -1,15 +1,14 @@
 package io.fleetgate.operator.runtime.events;
 
 import io.fleetgate.core.object.FleetObject;
-import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.write.Step;
-import io.fleetgate.operator.rollout.reconcile.StepObserver;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.github.bucket4j.TimeMeter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,7 @@ import org.slf4j.LoggerFactory;
  * Records Events about writes without blocking the writer. A background thread sends the aggregated Events. Events are
  * dropped if there are too many or this replica is not the leader.
  */
-public final class EventRecorder implements StepObserver, AutoCloseable {
+public final class EventRecorder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventRecorder.class);
     private static final Duration WINDOW = Duration.ofSeconds(3);
 
@@ -62,14 +61,15 @@ public final class EventRecorder implements StepObserver, AutoCloseable {
         thread.start();
     }
 
-    @Override
-    public void performed(Step step, Outcome outcome, Snapshot decidedOn) {
-        WriteEvents.of(step, outcome, decidedOn).forEach(this::enqueue);
+    /** Records the Events of a write to a stored object. */
+    public void performed(Step.OfStored step, Outcome outcome) {
+        WriteEvents.of(step, outcome, EventSubject.of(step.object()), Stream::empty)
+                .forEach(this::record);
     }
 
     /** Records that drift in an object of a tenant or config was repaired. Several repairs share one Event. */
     public void repaired(FleetObject<?> owner, String object) {
-        enqueue(new PendingEvent(
+        record(new PendingEvent(
                 EventSubject.of(owner),
                 PendingEvent.Type.WARNING,
                 "DriftRepaired",
@@ -83,7 +83,7 @@ public final class EventRecorder implements StepObserver, AutoCloseable {
         thread.interrupt();
     }
 
-    private void enqueue(PendingEvent event) {
+    public void record(PendingEvent event) {
         if (recorded.shouldRecord(event) && !aggregator.add(event)) {
             drop(event);
         }

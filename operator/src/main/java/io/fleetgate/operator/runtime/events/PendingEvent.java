@@ -10,14 +10,15 @@ import java.util.Set;
  * @param note the human-readable message
  * @param subject the affected object, appended to the note if the Event can aggregate several; otherwise empty
  */
-record PendingEvent(EventSubject regarding, Type type, String reason, String action, String note, String subject) {
+public record PendingEvent(
+        EventSubject regarding, Type type, String reason, String action, String note, String subject) {
     static final String REFUSED = "Refused";
     static final String CONTENDED = "Contended";
-    static final String DELETING = "Deleting";
+    public static final String DELETING = "Deleting";
 
     private static final Set<String> RECORDED_ONCE = Set.of(REFUSED, CONTENDED, DELETING);
 
-    enum Type {
+    public enum Type {
         NORMAL("Normal"),
         WARNING("Warning");
 
@@ -32,11 +33,11 @@ record PendingEvent(EventSubject regarding, Type type, String reason, String act
         }
     }
 
-    static PendingEvent normal(EventSubject regarding, String reason, String action, String note) {
+    public static PendingEvent normal(EventSubject regarding, String reason, String action, String note) {
         return new PendingEvent(regarding, Type.NORMAL, reason, action, note, "");
     }
 
-    static PendingEvent warning(EventSubject regarding, String reason, String action, String note) {
+    public static PendingEvent warning(EventSubject regarding, String reason, String action, String note) {
         return new PendingEvent(regarding, Type.WARNING, reason, action, note, "");
     }
 

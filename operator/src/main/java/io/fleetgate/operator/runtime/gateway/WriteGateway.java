@@ -3,8 +3,6 @@ package io.fleetgate.operator.runtime.gateway;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.core.write.ObjectWrite;
 import io.fleetgate.core.write.WriteIntent;
-import io.fleetgate.operator.access.OperatorAccess;
-import io.fleetgate.operator.access.Permission;
 import io.fleetgate.operator.runtime.gateway.InFlightWrites.Rank;
 import io.fleetgate.operator.runtime.gateway.Outcome.Contender;
 import io.github.bucket4j.BlockingStrategy;
@@ -15,12 +13,14 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 
 /**
  * Sends each write as one request. Thread-safe. A request never outlives the fence, and is repeated only to force a
  * server-side apply after a field manager conflict.
  */
-public final class WriteGateway {
+public final class WriteGateway implements AutoCloseable {
     private static final Duration MAX_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum time for in-flight writes to finish or time out. */
@@ -28,9 +28,11 @@ public final class WriteGateway {
 
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
 
+    private final KubernetesClient client;
     private final Exchange exchange;
     private final Fence fence;
-    private final WriteObserver observer;
+    private final Predicate<Permission> role;
+    private final List<WriteObserver> observers = new CopyOnWriteArrayList<>();
     private final InstantSource clock;
     private final WriteMetrics metrics;
     private final InFlightWrites inFlight;
@@ -41,14 +43,19 @@ public final class WriteGateway {
     /**
      * Creates a gateway.
      *
-     * @param client must use one request per connection at a time and no retries; the caller closes it
+     * @param client must use one request per connection at a time and no retries; closed with the gateway
+     * @param role whether the operator's role has a permission
      */
     public WriteGateway(
-            KubernetesClient client, Fence fence, WriteObserver observer, WriteLimits limits, MeterRegistry registry) {
+            KubernetesClient client,
+            Fence fence,
+            Predicate<Permission> role,
+            WriteLimits limits,
+            MeterRegistry registry) {
         this(
                 client,
                 fence,
-                observer,
+                role,
                 limits,
                 registry,
                 InstantSource.system(),
@@ -59,15 +66,16 @@ public final class WriteGateway {
     WriteGateway(
             KubernetesClient client,
             Fence fence,
-            WriteObserver observer,
+            Predicate<Permission> role,
             WriteLimits limits,
             MeterRegistry registry,
             InstantSource clock,
             TimeMeter monotonic,
             BlockingStrategy waiting) {
+        this.client = client;
         this.exchange = new Exchange(client, fence);
         this.fence = fence;
-        this.observer = observer;
+        this.role = role;
         this.clock = clock;
         this.metrics = new WriteMetrics(registry);
         this.inFlight = new InFlightWrites(limits.atOnce());
@@ -77,8 +85,13 @@ public final class WriteGateway {
         });
     }
 
+    /** Adds an observer of the responses to all later intents. */
+    public void addObserver(WriteObserver observer) {
+        observers.add(observer);
+    }
+
     /**
-     * Sends the write of an intent and waits for its outcome. The observer is notified before this method returns.
+     * Sends the write of an intent and waits for its outcome. Observers are notified before this method returns.
      *
      * @throws IllegalArgumentException if the operator's role does not permit the write
      * @throws InterruptedException if interrupted; a write that was already sent may have been applied
@@ -101,7 +114,7 @@ public final class WriteGateway {
     }
 
     /**
-     * Sends a write once and unchanged, without notifying the observer. Permissions are not checked here, because
+     * Sends a write once and unchanged, without notifying observers. Permissions are not checked here, because
      * administrators grant the roles for what configs apply.
      *
      * @throws InterruptedException if interrupted; a write that was already sent may have been applied
@@ -136,6 +149,17 @@ public final class WriteGateway {
         return inFlight.awaitEmpty(atMost);
     }
 
+    /** Finishes in-flight writes. */
+    @Override
+    public void close() {
+        try {
+            boolean _ = drain(DRAIN_TIMEOUT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        client.close();
+    }
+
     private static Rank rank(WriteIntent intent) {
         return intent.isReport() ? Rank.STATUS : Rank.CHANGE;
     }
@@ -154,10 +178,15 @@ public final class WriteGateway {
     private Outcome sendObserved(ObjectWrite write, WriteIntent intent) throws InterruptedException {
         WriteRequest request = new WriteRequest(write, "");
         Permission permission = Permission.ofWrite(request.method(), request.path());
-        if (!OperatorAccess.isDeclaredWrite(permission)) {
+        if (!role.test(permission)) {
             throw new IllegalArgumentException("the operator's role does not include " + permission);
         }
         Outcome outcome = send(request, Optional.of(intent));
+        observers.forEach(observer -> report(observer, write, intent, outcome));
+        return outcome;
+    }
+
+    private static void report(WriteObserver observer, ObjectWrite write, WriteIntent intent, Outcome outcome) {
         if (outcome instanceof Outcome.Written(var stored)) {
             observer.stored(write.id().kind(), stored);
         } else if (outcome instanceof Outcome.Replaced(var stored)) {
@@ -166,7 +195,6 @@ public final class WriteGateway {
         } else if (outcome instanceof Outcome.Deleted || outcome instanceof Outcome.Gone) {
             intent.basis().ifPresent(observer::gone);
         }
-        return outcome;
     }
 
     /** Checks the fence again after the rate limiter, which may have blocked for a while. */

@@ -18,7 +18,7 @@ public interface ControllerGroup extends AutoCloseable {
     /** Warnings that do not affect readiness, one line each. */
     List<String> notices();
 
-    /** Finishes in-flight writes. */
+    /** Stops the controllers and their watches. */
     @Override
     void close();
 }

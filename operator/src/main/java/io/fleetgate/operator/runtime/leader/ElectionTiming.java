@@ -3,7 +3,6 @@ package io.fleetgate.operator.runtime.leader;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfig;
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.Lock;
-import io.fleetgate.operator.config.LeaseConfig;
 import java.time.Duration;
 
 /**

@@ -1,7 +1,6 @@
 package io.fleetgate.operator.runtime.leader;
 
 import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaderElectionRecord;
-import io.fleetgate.operator.config.LeaseConfig;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -82,7 +82,7 @@ record ConfigWriter(ObjectKey key, Intent intent, Coordinator.Parts parts, Clust
     }
 
     /** Returns the error, or empty on success. A terminating config needs no handoff. */
-    private Optional<String> write(FleetObject<?> config, Step.Write step) {
+    private Optional<String> write(FleetObject<?> config, Step.OfStored step) {
         Optional<String> failure = cluster.awaitedHandoff(key.namespace())
                 .filter(_ -> !config.isTerminating())
                 .or(() -> send(config, step));
@@ -93,12 +93,12 @@ record ConfigWriter(ObjectKey key, Intent intent, Coordinator.Parts parts, Clust
         return failure;
     }
 
-    private Optional<String> send(FleetObject<?> config, Step.Write step) {
+    private Optional<String> send(FleetObject<?> config, Step.OfStored step) {
         try {
             Outcome first = parts.gateway().perform(step);
             Outcome outcome = first instanceof Outcome.Contended contended ? contended.then() : first;
             parts.configs().observe(config, outcome);
-            parts.observer().performed(step, first, parts.configs().snapshot());
+            parts.observer().accept(step, first);
             return outcome instanceof Outcome.Written || outcome instanceof Outcome.Deleted
                     ? Optional.empty()
                     : Optional.of(ApplyErrors.of(Address.of(config.kind().groupKind(), key), outcome)

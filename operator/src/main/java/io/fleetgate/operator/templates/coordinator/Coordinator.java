@@ -3,8 +3,9 @@ package io.fleetgate.operator.templates.coordinator;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.cluster.watch.ReadTimeouts;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.config.Scope;
-import io.fleetgate.operator.rollout.reconcile.StepObserver;
+import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
 import io.fleetgate.templates.scope.ScopePolicy;
@@ -35,7 +36,7 @@ public final class Coordinator implements LeadershipListener {
             Supplier<KubernetesClient> clients,
             ConfigStore configs,
             WriteGateway gateway,
-            StepObserver observer,
+            BiConsumer<Step.OfStored, Outcome> observer,
             BiConsumer<FleetObject<?>, String> repairs) {}
 
     /**

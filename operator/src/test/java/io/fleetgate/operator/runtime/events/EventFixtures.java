@@ -7,11 +7,11 @@ import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
 
 /** A fleet in namespace {@code fleet} in which Target {@code oslo} is terminating, and a formatter for its Events. */
-final class EventFixtures {
+public final class EventFixtures {
     private static final String OWNER = "ownerKind: Target, ownerNamespace: fleet, ownerName: ";
     private static final String TERMINATING =
             ", finalizers: [solar.opendefense.cloud/target-finalizer], deletionTimestamp: '2026-11-30T12:00:00Z'";
-    static final Snapshot SNAPSHOT = Fleet.of(Yaml.object("Target", "fleet/berlin", "uid: uid-of-berlin", "")
+    public static final Snapshot SNAPSHOT = Fleet.of(Yaml.object("Target", "fleet/berlin", "uid: uid-of-berlin", "")
             + Yaml.object("Target", "fleet/oslo", "uid: uid-of-oslo" + TERMINATING, "")
             + Yaml.object("Profile", "fleet/base", "uid: uid-of-base", "")
             + Yaml.object("RenderTask", "fleet/berlin-task", "uid: uid-of-task", OWNER + "berlin")
@@ -26,12 +26,12 @@ final class EventFixtures {
 
     private EventFixtures() {}
 
-    static FleetObject<?> stored(Kind<?> kind, String name) {
+    public static FleetObject<?> stored(Kind<?> kind, String name) {
         return SNAPSHOT.find(kind, Fleet.key("fleet/" + name)).orElseThrow();
     }
 
     /** Formats all fields of an Event on one line. */
-    static String line(PendingEvent event) {
+    public static String line(PendingEvent event) {
         EventSubject regarding = event.regarding();
         return regarding.kind().name() + " " + regarding.key().name() + " " + regarding.uid() + " "
                 + event.type() + " " + event.reason() + "/" + event.action() + ": " + event.note()

@@ -10,6 +10,7 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
+import io.fleetgate.operator.rollout.events.RolloutEvents;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
@@ -98,8 +99,7 @@ class EventRecorderTest {
     private void refused(String why) {
         events.performed(
                 new Step.SetStatus(Fleet.object(Yaml.target("fleet/berlin", "")), NOTHING, Set.of()),
-                new Outcome.Refused(422, "Invalid", why),
-                Fleet.empty());
+                new Outcome.Refused(422, "Invalid", why));
     }
 
     private void binding(String profile) {
@@ -112,10 +112,12 @@ class EventRecorderTest {
                 .put("kind", "Profile")
                 .put("name", profile)
                 .put("controller", true);
-        events.performed(
-                new Step.Create(
-                        new ObjectId(SolarKinds.RELEASE_BINDING, new ObjectKey("fleet", profile + "-x")), document),
-                new Outcome.Written(NOTHING),
-                Fleet.empty());
+        RolloutEvents.recordedBy(events)
+                .performed(
+                        new Step.Create(
+                                new ObjectId(SolarKinds.RELEASE_BINDING, new ObjectKey("fleet", profile + "-x")),
+                                document),
+                        new Outcome.Written(NOTHING),
+                        Fleet.empty());
     }
 }

@@ -8,6 +8,7 @@ import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.write.Step;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.time.HandMovedNanos;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -60,7 +61,9 @@ final class TestedGateway implements AutoCloseable, WriteObserver {
                 .build();
         client = ClusterClient.create(config);
         InstantSource clock = InstantSource.fixed(Instant.parse("2026-11-30T12:00:00.987Z"));
-        gateway = new WriteGateway(client, this::left, this, limits, registry, clock, time, this::park);
+        gateway = new WriteGateway(
+                client, this::left, OperatorAccess::isDeclaredWrite, limits, registry, clock, time, this::park);
+        gateway.addObserver(this);
     }
 
     /** Closes the fence once the server has received one more request. */

@@ -11,6 +11,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.write.Step;
+import io.fleetgate.operator.access.OperatorAccess;
 import io.fleetgate.operator.apiserver.InMemoryApiServer;
 import io.fleetgate.operator.runtime.gateway.Outcome.Conflict;
 import io.fleetgate.operator.runtime.gateway.Outcome.Contender;
@@ -37,7 +38,12 @@ class WriteGatewayIT implements WriteObserver {
         server = InMemoryApiServer.start();
         client = ClusterClient.create(server.clientConfig());
         gateway = new WriteGateway(
-                client, () -> Duration.ofMinutes(1), this, TestedGateway.LIMITS, new SimpleMeterRegistry());
+                client,
+                () -> Duration.ofMinutes(1),
+                OperatorAccess::isDeclaredWrite,
+                TestedGateway.LIMITS,
+                new SimpleMeterRegistry());
+        gateway.addObserver(this);
     }
 
     @AfterEach

@@ -2,7 +2,6 @@ package io.fleetgate.operator.runtime.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.operator.config.LeaseConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

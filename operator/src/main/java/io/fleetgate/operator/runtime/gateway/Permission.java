@@ -1,4 +1,4 @@
-package io.fleetgate.operator.access;
+package io.fleetgate.operator.runtime.gateway;
 
 import java.util.List;
 

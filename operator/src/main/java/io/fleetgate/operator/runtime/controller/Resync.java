@@ -1,4 +1,4 @@
-package io.fleetgate.operator.rollout.reconcile;
+package io.fleetgate.operator.runtime.controller;
 
 import java.time.Duration;
 import java.util.concurrent.Executors;

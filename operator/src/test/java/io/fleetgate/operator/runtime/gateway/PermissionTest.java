@@ -1,4 +1,4 @@
-package io.fleetgate.operator.access;
+package io.fleetgate.operator.runtime.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

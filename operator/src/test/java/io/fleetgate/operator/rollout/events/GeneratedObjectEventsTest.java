@@ -1,4 +1,4 @@
-package io.fleetgate.operator.runtime.events;
+package io.fleetgate.operator.rollout.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
+import io.fleetgate.operator.runtime.events.EventFixtures;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

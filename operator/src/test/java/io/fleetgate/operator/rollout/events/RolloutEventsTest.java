@@ -1,4 +1,4 @@
-package io.fleetgate.operator.runtime.events;
+package io.fleetgate.operator.rollout.events;
 
 import static io.fleetgate.operator.runtime.events.EventFixtures.stored;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +10,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.fixture.Fleet;
+import io.fleetgate.operator.runtime.events.EventFixtures;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class WriteEventsTest {
+class RolloutEventsTest {
     private static final String OSLO_IS_DELETED =
             "Target oslo uid-of-oslo WARNING Deleting/Delete: deleting the Target and its rendered objects";
     private static final Outcome WRITTEN = new Outcome.Written(JsonNodeFactory.instance.objectNode());
@@ -134,7 +135,7 @@ class WriteEventsTest {
     }
 
     private static List<String> events(Step step, Outcome outcome) {
-        return WriteEvents.of(step, outcome, EventFixtures.SNAPSHOT).stream()
+        return RolloutEvents.of(step, outcome, EventFixtures.SNAPSHOT)
                 .map(EventFixtures::line)
                 .toList();
     }

@@ -1,26 +1,15 @@
 package io.fleetgate.operator.config;
 
 import io.fleetgate.core.text.DnsLabel;
+import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.process.Setting;
 import io.fleetgate.process.SettingValues;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The leader election settings.
- *
- * @param namespace empty for the namespace of the pod
- * @param duration in whole seconds, the unit of a Lease
- * @param renewDeadline how long the leader tries to renew before it gives up
- * @param retryPeriod the interval between renewals
- */
-public record LeaseConfig(
-        Optional<String> namespace, String name, Duration duration, Duration renewDeadline, Duration retryPeriod) {
-
-    /** The maximum lease duration. It also caps the wait for a Lease that was edited to last longer. */
-    public static final Duration LONGEST = Duration.ofMinutes(5);
-
+/** The flags of leader election. */
+final class LeaseSettings {
     static final List<Setting> SETTINGS = List.of(
             new Setting(
                     "leader-elect", "true|false", "true", "Enable leader election. With false, run only one replica."),
@@ -55,6 +44,8 @@ public record LeaseConfig(
     private static final double JITTER_FACTOR = 1.2;
     private static final int RETRIES = 4;
 
+    private LeaseSettings() {}
+
     /** Empty if leader election is disabled. */
     static Optional<LeaseConfig> of(SettingValues values) {
         boolean isElected = values.isTrue("leader-elect");
@@ -64,8 +55,8 @@ public record LeaseConfig(
                 values.duration("lease-duration"),
                 values.duration("lease-renew-deadline"),
                 values.duration("lease-retry-period"));
-        config.checkNames(values);
-        config.checkTimes(values);
+        checkNames(values, config.namespace(), config.name());
+        checkTimes(values, config.duration(), config.renewDeadline(), config.retryPeriod());
         return isElected ? Optional.of(config) : Optional.empty();
     }
 
@@ -76,7 +67,7 @@ public record LeaseConfig(
         return values.optional("lease-name").orElse(usual);
     }
 
-    private void checkNames(SettingValues values) {
+    private static void checkNames(SettingValues values, Optional<String> namespace, String name) {
         if (!DnsLabel.isValid(name)) {
             values.refuse("lease-name", "must be a DNS label");
         }
@@ -86,11 +77,12 @@ public record LeaseConfig(
     }
 
     /** Durations that are not positive were already rejected and are not compared. */
-    private void checkTimes(SettingValues values) {
+    private static void checkTimes(
+            SettingValues values, Duration duration, Duration renewDeadline, Duration retryPeriod) {
         if (duration.toMillis() % 1000 != 0) {
             values.refuse("lease-duration", "must be whole seconds: a Lease cannot store fractions");
         }
-        if (duration.compareTo(LONGEST) > 0) {
+        if (duration.compareTo(LeaseConfig.LONGEST) > 0) {
             values.refuse(
                     "lease-duration", "must be at most 5m: nothing is reconciled for this long when a leader dies");
         }
