@@ -13,7 +13,7 @@ import io.fleetgate.operator.runtime.leader.LeadershipListener;
 import io.fleetgate.operator.runtime.leader.Listeners;
 import io.fleetgate.operator.templates.coordinator.ConfigStore;
 import io.fleetgate.operator.templates.coordinator.Coordinator;
-import io.fleetgate.operator.webhookconfig.WatchedConfigController;
+import io.fleetgate.operator.templates.webhookconfig.WatchedConfigController;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.List;

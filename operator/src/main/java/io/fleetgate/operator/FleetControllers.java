@@ -22,7 +22,6 @@ import io.fleetgate.operator.rollout.reconcile.FleetCounts;
 import io.fleetgate.operator.rollout.reconcile.FleetEventHandler;
 import io.fleetgate.operator.rollout.reconcile.FleetMetrics;
 import io.fleetgate.operator.rollout.reconcile.FleetReconciler;
-import io.fleetgate.operator.rollout.reconcile.Handoffs;
 import io.fleetgate.operator.rollout.reconcile.ObjectReconciler;
 import io.fleetgate.operator.rollout.reconcile.StepObserver;
 import io.fleetgate.operator.rollout.renderer.ChartPublisher;
@@ -31,6 +30,7 @@ import io.fleetgate.operator.rollout.tag.AbandonedTags;
 import io.fleetgate.operator.rollout.tag.GracePeriod;
 import io.fleetgate.operator.rollout.tag.TagCleanup;
 import io.fleetgate.operator.rollout.tag.TagDeletion;
+import io.fleetgate.operator.runtime.controller.NamespaceGate;
 import io.fleetgate.operator.runtime.controller.ReconcileMetrics;
 import io.fleetgate.operator.runtime.gateway.Fence;
 import io.fleetgate.operator.runtime.gateway.Outcome;
@@ -40,6 +40,7 @@ import io.fleetgate.operator.runtime.health.Metrics;
 import io.fleetgate.operator.runtime.leader.ControllerGroup;
 import io.fleetgate.operator.runtime.leader.LeadershipListener;
 import io.fleetgate.operator.runtime.leader.Listeners;
+import io.fleetgate.operator.tenancy.Handoffs;
 import io.fleetgate.rollout.chart.helm.ChartNaming;
 import io.fleetgate.rollout.desired.FleetIndexes;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
@@ -119,7 +120,13 @@ final class FleetControllers implements ControllerGroup {
         this.reconciler = new FleetReconciler(
                 eventHandler,
                 new ObjectReconciler(
-                        this::snapshot, settings.rollout(), settings.scope(), handoffs, gateway, tags, observer),
+                        this::snapshot,
+                        settings.rollout(),
+                        settings.scope(),
+                        handoffs.map(NamespaceGate.class::cast),
+                        gateway,
+                        tags,
+                        observer),
                 item -> render(item, settings.scope()));
         reconciler.start(gateway.atOnce(), settings.resync());
         ReconcileMetrics metrics = new ReconcileMetrics(registry);

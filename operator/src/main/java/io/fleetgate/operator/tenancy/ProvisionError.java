@@ -2,8 +2,6 @@ package io.fleetgate.operator.tenancy;
 
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.operator.templates.applier.ApplyErrors;
-import io.fleetgate.templates.apply.Address;
 import io.fleetgate.tenancy.provision.ClaimState;
 import io.fleetgate.tenancy.provision.ClaimState.Cause;
 import java.time.Duration;
@@ -38,9 +36,7 @@ record ProvisionError(Optional<ClaimState> state, Duration pause) {
                 Optional.of(
                         new ProvisionError(Optional.of(Cause.QUOTA_EXCEEDED.because(refused.message())), QUOTA_RETRY));
             case Outcome.Refused _, Outcome.KindNotServed _, Outcome.Unknown _, Outcome.Postponed _ ->
-                Optional.of(failed(id + ": "
-                        + ApplyErrors.of(Address.of(id.kind().groupKind(), id.key()), outcome)
-                                .message()));
+                Optional.of(failed(id + ": " + outcome.errorMessage()));
         };
     }
 

@@ -1,7 +1,4 @@
-/**
- * The provisioner: applies the decisions of {@code io.fleetgate.tenancy.provision}, namespace by namespace. It runs in
- * its own process.
- */
+/** The provisioner applies the decisions of {@code io.fleetgate.tenancy.provision}, namespace by namespace, in its own process. In the operator, {@link io.fleetgate.operator.tenancy.Handoffs} waits for its result. */
 @NullMarked
 package io.fleetgate.operator.tenancy;
 

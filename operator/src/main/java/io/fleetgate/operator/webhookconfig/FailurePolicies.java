@@ -11,8 +11,6 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.write.ObjectWrite;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
-import io.fleetgate.operator.templates.applier.ApplyErrors;
-import io.fleetgate.templates.apply.Address;
 import io.fleetgate.templates.webhookconfig.InstalledWebhookConfig;
 import io.fleetgate.templates.webhookconfig.WebhookConfigDocument;
 import java.io.IOException;
@@ -92,9 +90,7 @@ public record FailurePolicies(WriteGateway gateway, String namespace) implements
             return Optional.empty();
         }
         return Optional.of("the webhook to answer a canary: "
-                + (outcome instanceof Outcome.Written
-                        ? "the API server did not call it"
-                        : ApplyErrors.of(Address.of(write), outcome).message()));
+                + (outcome instanceof Outcome.Written ? "the API server did not call it" : outcome.errorMessage()));
     }
 
     private Optional<String> apply(InstalledWebhookConfig webhookConfig, ObjectNode fields)

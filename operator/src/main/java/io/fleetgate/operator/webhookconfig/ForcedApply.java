@@ -6,7 +6,6 @@ import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.write.ObjectWrite;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
-import io.fleetgate.operator.templates.applier.ApplyErrors;
 import io.fleetgate.templates.apply.Address;
 import io.fleetgate.templates.watched.watch.Watch;
 import java.io.IOException;
@@ -29,7 +28,6 @@ public record ForcedApply(ObjectWrite write) {
         if (outcome instanceof Outcome.Written || outcome instanceof Outcome.Conflict) {
             return outcome instanceof Outcome.Written;
         }
-        Address address = Address.of(write);
-        throw new IOException(address + ": " + ApplyErrors.of(address, outcome).message());
+        throw new IOException(Address.of(write) + ": " + outcome.errorMessage());
     }
 }

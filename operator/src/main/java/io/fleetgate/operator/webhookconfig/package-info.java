@@ -1,8 +1,4 @@
-/**
- * Maintains the ValidatingWebhookConfigurations: the one for the resources that configs validate, and the failure
- * policy and secret path of the installed ones. The domain module computes the desired state, and all writes go through
- * the gateway.
- */
+/** Maintains the failure policy and the secret path of the installed ValidatingWebhookConfigurations, which all features share. */
 @NullMarked
 package io.fleetgate.operator.webhookconfig;
 

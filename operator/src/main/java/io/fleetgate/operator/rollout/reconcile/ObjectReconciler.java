@@ -10,6 +10,7 @@ import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.operator.config.Scope;
 import io.fleetgate.operator.rollout.tag.TagCleanup;
+import io.fleetgate.operator.runtime.controller.NamespaceGate;
 import io.fleetgate.operator.runtime.gateway.Outcome;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.rollout.reconcile.Reconciliation;
@@ -37,7 +38,7 @@ public final class ObjectReconciler implements AutoCloseable {
     private final Supplier<Snapshot> store;
     private final RolloutPolicy policy;
     private final Scope scope;
-    private final Optional<Handoffs> handoffs;
+    private final Optional<NamespaceGate> handoffs;
     private final WriteGateway gateway;
     private final TagCleanup tags;
     private final StepObserver observer;
@@ -48,7 +49,7 @@ public final class ObjectReconciler implements AutoCloseable {
             Supplier<Snapshot> store,
             RolloutPolicy policy,
             Scope scope,
-            Optional<Handoffs> handoffs,
+            Optional<NamespaceGate> handoffs,
             WriteGateway gateway,
             TagCleanup tags,
             StepObserver observer) {
@@ -77,12 +78,15 @@ public final class ObjectReconciler implements AutoCloseable {
         WriteResults result = WriteResults.NONE;
         List<Step> steps = new ArrayList<>();
         for (Step step : due(reconciliation.next(item), fleet)) {
-            if (!scope.contains(Controllers.of(step), step.id().key().namespace())) {
+            ControllerName controller = Controllers.of(step);
+            String namespace = step.id().key().namespace();
+            if (!scope.contains(controller, namespace)) {
                 continue;
             }
             // A cleanup needs no handoff: the tenant or the marker may be deleted before the Targets.
-            if (handoffs.filter(gate -> !reconciliation.isCleanup(item, step) && gate.holdsBack(item, step))
-                    .isPresent()) {
+            if (controller == ControllerName.TARGET
+                    && handoffs.filter(gate -> !reconciliation.isCleanup(item, step) && gate.blocks(item, namespace))
+                            .isPresent()) {
                 continue;
             }
             Duration wait = step instanceof Step.Write write ? repeatLimiter.tryWrite(write) : Duration.ZERO;

@@ -6,6 +6,25 @@ import java.util.List;
 
 /** The result of a write, as far as it is known. Its messages quote no object content and are safe to log. */
 public sealed interface Outcome {
+    /** The error message for a write that was based on outdated state. */
+    String CHANGED = "has changed since it was read; retrying";
+
+    /** Why the write failed, to follow the name of the object. Call it only for a failure. */
+    default String errorMessage() {
+        return switch (this) {
+            case Refused(int status, String _, String message) ->
+                "the API server answered HTTP " + status + ": " + message;
+            case NamespaceTerminating _ -> "its namespace does not exist, or is being deleted";
+            case KindNotServed _ -> "the API server does not serve it; install its CRD";
+            case Conflict _, Gone _, Replaced _ -> CHANGED;
+            case Contended _ -> "other field managers own some of its fields";
+            case Throttled _ -> "the API server is throttling requests";
+            case Unknown(String cause) -> cause;
+            case Postponed(String why, var _) -> why;
+            case NotLeading _ -> "this replica is not the leader";
+            case Written _, Deleted _ -> throw new IllegalStateException("the write did not fail");
+        };
+    }
 
     /**
      * The write succeeded.

@@ -80,7 +80,7 @@ record Sender(WriteGateway gateway, ClusterReading cluster, Pause pause, Boolean
         Address address = Address.of(write);
         return sendAfterReading(address, live, stored -> {
             if (!live.decidesAs(LiveObject.of(address.kind(), live.version(), stored))) {
-                throw UndecidableException.notAnswered(ApplyErrors.CHANGED);
+                throw UndecidableException.notAnswered(Outcome.CHANGED);
             }
             return Optional.of(write);
         });

@@ -6,9 +6,7 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.runtime.gateway.Outcome;
-import io.fleetgate.operator.templates.applier.ApplyErrors;
 import io.fleetgate.operator.templates.applier.StoredConfig;
-import io.fleetgate.templates.apply.Address;
 import io.fleetgate.templates.apply.ApplyMetadata;
 import io.fleetgate.templates.apply.MissingPermission;
 import io.fleetgate.templates.apply.live.ClusterView;
@@ -101,8 +99,7 @@ record ConfigWriter(ObjectKey key, Intent intent, Coordinator.Parts parts, Clust
             parts.observer().accept(step, first);
             return outcome instanceof Outcome.Written || outcome instanceof Outcome.Deleted
                     ? Optional.empty()
-                    : Optional.of(ApplyErrors.of(Address.of(config.kind().groupKind(), key), outcome)
-                            .message());
+                    : Optional.of(outcome.errorMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.of("this replica is no longer the leader");

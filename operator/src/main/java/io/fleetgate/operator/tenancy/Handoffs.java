@@ -1,4 +1,4 @@
-package io.fleetgate.operator.rollout.reconcile;
+package io.fleetgate.operator.tenancy;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.cluster.informer.FleetStore;
@@ -9,8 +9,7 @@ import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.store.Completeness;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.text.FirstFew;
-import io.fleetgate.core.write.Step;
-import io.fleetgate.operator.config.ControllerName;
+import io.fleetgate.operator.runtime.controller.NamespaceGate;
 import io.fleetgate.tenancy.Tenancy;
 import io.fleetgate.tenancy.TenancyKinds;
 import io.fleetgate.tenancy.boundary.StoredBoundary;
@@ -23,11 +22,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/**
- * Blocks the target controller's writes in a namespace until it is handed over to a tenant, then enqueues the waiting
- * keys.
- */
-public final class Handoffs implements AutoCloseable {
+/** Blocks writes in a namespace until it is handed over to a tenant, then enqueues the waiting keys. */
+public final class Handoffs implements NamespaceGate, AutoCloseable {
 
     private final Tenancy.Multi tenancy;
     private final Consumer<ObjectId> enqueue;
@@ -63,18 +59,15 @@ public final class Handoffs implements AutoCloseable {
         markers.close();
     }
 
-    /** Called before a key is reconciled. The key waits again only if one of its steps is blocked again. */
-    synchronized void forget(ObjectId item) {
+    @Override
+    public synchronized void forget(ObjectId item) {
         waiting.computeIfPresent(
                 item.key().namespace(), (_, items) -> items.remove(item) && items.isEmpty() ? null : items);
     }
 
-    /** Whether a step has to wait. */
-    boolean holdsBack(ObjectId item, Step step) {
-        String namespace = step.id().key().namespace();
-        return Controllers.of(step) == ControllerName.TARGET
-                && tenancy.needsMarker(namespace)
-                && awaits(item, namespace);
+    @Override
+    public boolean blocks(ObjectId item, String namespace) {
+        return tenancy.needsMarker(namespace) && awaits(item, namespace);
     }
 
     private synchronized boolean awaits(ObjectId item, String namespace) {

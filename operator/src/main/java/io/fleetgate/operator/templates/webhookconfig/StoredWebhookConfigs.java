@@ -1,4 +1,4 @@
-package io.fleetgate.operator.webhookconfig;
+package io.fleetgate.operator.templates.webhookconfig;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;

@@ -1,4 +1,4 @@
-package io.fleetgate.operator.webhookconfig;
+package io.fleetgate.operator.templates.webhookconfig;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.haptic.HapticKinds;

@@ -1,4 +1,4 @@
-package io.fleetgate.operator.webhookconfig;
+package io.fleetgate.operator.templates.webhookconfig;
 
 import io.fleetgate.cluster.informer.StoreChange;
 import io.fleetgate.cluster.read.ApiServer;

@@ -1,4 +1,4 @@
-package io.fleetgate.operator.webhookconfig;
+package io.fleetgate.operator.templates.webhookconfig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
