@@ -1,9 +1,8 @@
 package io.fleetgate.operator.rollout.renderer;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.fleetgate.api.solar.RegistrySpec;
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.operator.runtime.queue.BackoffTable;
 import io.fleetgate.operator.runtime.queue.Retries;
 import io.fleetgate.rollout.chart.BootstrapSuccession;
 import io.fleetgate.rollout.chart.PendingTask;
@@ -11,7 +10,6 @@ import io.fleetgate.rollout.chart.name.ChartAddress;
 import io.fleetgate.rollout.chart.task.RenderResult;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -24,11 +22,7 @@ final class PushBackoff {
     /** Short, because a few requests probe for all charts of the Registry. */
     private static final Duration MAX_FOR_REGISTRY = Duration.ofSeconds(30);
 
-    private final LongSupplier nanoTime;
-    private final Cache<Object, Failed> failures = Caffeine.newBuilder()
-            .executor(Runnable::run)
-            .expireAfterWrite(Retries.MAX_DELAY.multipliedBy(2))
-            .build();
+    private final BackoffTable<Object, PushOutcome.Retry> failures;
 
     /** One attempt to publish a chart. */
     @FunctionalInterface
@@ -42,10 +36,8 @@ final class PushBackoff {
     /** Includes the Target's approval, so that it takes effect at once. */
     private record ChartKey(RegistryKey registry, ChartAddress chart, String approval) {}
 
-    private record Failed(PushOutcome.Retry last, int inARow, long untilNanos) {}
-
     PushBackoff(LongSupplier nanoTime) {
-        this.nanoTime = nanoTime;
+        this.failures = new BackoffTable<>(nanoTime);
     }
 
     /** Runs the push unless it is backed off. A returned retry has the remaining backoff. */
@@ -66,40 +58,33 @@ final class PushBackoff {
                     : failed(chart, retry, Retries.MAX_DELAY);
         }
         if (outcome instanceof PushOutcome.Final(RenderResult.Pushed _)) {
-            failures.invalidate(chart);
-            // A push that began before another one was rate-limited does not end that wait.
-            failures.asMap()
-                    .computeIfPresent(registry, (_, failed) -> left(failed).isPositive() ? failed : null);
+            succeeded(registry, chart);
         }
         return outcome;
     }
 
-    private Optional<PushOutcome> waiting(Object key) {
-        return Optional.ofNullable(failures.getIfPresent(key))
-                .filter(failed -> left(failed).isPositive())
-                .map(this::retry);
+    private synchronized Optional<PushOutcome> waiting(Object key) {
+        Duration left = failures.left(key);
+        return failures.lastFailure(key).filter(_ -> left.isPositive()).map(last -> delayed(last, left));
     }
 
     /** Concurrent attempts that fail together count as one failure. */
     private synchronized PushOutcome failed(Object key, PushOutcome.Retry retry, Duration max) {
-        Failed before = failures.getIfPresent(key);
-        if (before != null && left(before).compareTo(retry.after()) > 0) {
-            return retry(before);
+        Duration left = failures.left(key);
+        return left.compareTo(retry.after()) > 0
+                ? delayed(failures.lastFailure(key).orElse(retry), left)
+                : delayed(retry, failures.failed(key, retry, retry.after(), max));
+    }
+
+    /** A push that began before another one was rate-limited does not end that wait. */
+    private synchronized void succeeded(RegistryKey registry, ChartKey chart) {
+        failures.reset(chart);
+        if (failures.left(registry).isZero()) {
+            failures.reset(registry);
         }
-        int inARow = before == null ? 1 : before.inARow() + 1;
-        long backoff = Math.min(Retries.BACKOFF.after(inARow, Duration.ZERO).toNanos(), max.toNanos());
-        long asked = Math.min(retry.after().toSeconds(), Retries.MAX_DELAY.toSeconds());
-        Failed failed =
-                new Failed(retry, inARow, nanoTime.getAsLong() + Math.max(backoff, TimeUnit.SECONDS.toNanos(asked)));
-        failures.put(key, failed);
-        return retry(failed);
     }
 
-    private PushOutcome retry(Failed failed) {
-        return new PushOutcome.Retry(failed.last().result(), failed.last().isRegistryWide(), left(failed));
-    }
-
-    private Duration left(Failed failed) {
-        return Duration.ofNanos(Math.max(0, failed.untilNanos() - nanoTime.getAsLong()));
+    private static PushOutcome delayed(PushOutcome.Retry retry, Duration delay) {
+        return new PushOutcome.Retry(retry.result(), retry.isRegistryWide(), delay);
     }
 }

@@ -1,13 +1,12 @@
 package io.fleetgate.operator.rollout.tag;
 
+import io.fleetgate.operator.runtime.queue.BackoffTable;
 import io.fleetgate.operator.runtime.queue.Retries;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Backs off after a failed registry attempt, regardless of events on the artifact, because reporting the failure is
@@ -20,11 +19,12 @@ final class TagBackoff {
     private static final int SEGMENTS = 64;
     private static final int BUCKETS = 1_024;
 
-    private final LongSupplier nanoTime;
     private final int segments;
     private final int buckets;
     private final int seed = ThreadLocalRandom.current().nextInt();
-    private final Map<Bucket, Failures> failures = new HashMap<>();
+
+    /** Holds a hash of the attempt that failed, or nothing if several attempts share the bucket. */
+    private final BackoffTable<Bucket, OptionalInt> failures;
 
     TagBackoff() {
         this(System::nanoTime, SEGMENTS, BUCKETS);
@@ -32,61 +32,33 @@ final class TagBackoff {
 
     /** Uses {@code segments} segments with {@code buckets} buckets each. */
     TagBackoff(LongSupplier nanoTime, int segments, int buckets) {
-        this.nanoTime = nanoTime;
+        this.failures = new BackoffTable<>(nanoTime);
         this.segments = segments;
         this.buckets = buckets;
     }
 
     private record Bucket(int segment, int bucket) {}
 
-    /**
-     * The state of one bucket.
-     *
-     * @param notBefore when its attempts may be retried
-     * @param mark a hash of the failed attempt; meaningless if the bucket is shared
-     */
-    private record Failures(int inARow, long notBefore, int mark, boolean isShared) {}
-
     /** The remaining delay before the next try; zero if there is none. */
-    synchronized Duration left(Attempt attempt) {
-        Failures known = known(attempt);
-        return known == null ? Duration.ZERO : Duration.ofNanos(Math.max(0, known.notBefore() - nanoTime.getAsLong()));
+    Duration left(Attempt attempt) {
+        return failures.left(bucket(attempt));
     }
 
-    /**
-     * Counts a failure and returns the delay. It is at least {@code atLeast}, which is capped at the maximum backoff.
-     */
+    /** Counts a failure and returns the delay. It is at least {@code atLeast}, which is capped at the maximum backoff. */
     synchronized Duration failed(Attempt attempt, Duration atLeast) {
-        long now = nanoTime.getAsLong();
-        Failures known = known(attempt);
-        int mark = mark(attempt);
-        int inARow = known == null ? 1 : known.inARow() + 1;
-        long notBefore = now + Retries.BACKOFF.after(inARow, atLeast).toNanos();
-        if (known != null && known.notBefore() - notBefore > 0) {
-            notBefore = known.notBefore();
-        }
-        boolean isShared = known != null && (known.isShared() || known.mark() != mark);
-        failures.put(bucket(attempt), new Failures(inARow, notBefore, mark, isShared));
-        return Duration.ofNanos(notBefore - now);
+        OptionalInt owner = isAlone(attempt) ? hash(attempt) : OptionalInt.empty();
+        return failures.failed(bucket(attempt), owner, atLeast, Retries.MAX_DELAY);
     }
 
     /** Resets the backoff, unless the attempt shares its bucket. */
     synchronized void succeeded(Attempt attempt) {
-        Failures known = known(attempt);
-        if (known != null && !known.isShared() && known.mark() == mark(attempt)) {
-            failures.remove(bucket(attempt));
+        if (isAlone(attempt)) {
+            failures.reset(bucket(attempt));
         }
     }
 
-    /** Drops a bucket whose delay ended more than the maximum backoff ago. */
-    private @Nullable Failures known(Attempt attempt) {
-        Bucket bucket = bucket(attempt);
-        Failures known = failures.get(bucket);
-        if (known != null && nanoTime.getAsLong() - known.notBefore() > Retries.MAX_DELAY.toNanos()) {
-            failures.remove(bucket);
-            return null;
-        }
-        return known;
+    private boolean isAlone(Attempt attempt) {
+        return failures.lastFailure(bucket(attempt)).map(hash(attempt)::equals).orElse(true);
     }
 
     private Bucket bucket(Attempt attempt) {
@@ -95,7 +67,7 @@ final class TagBackoff {
                 Math.floorMod(Objects.hash(seed, attempt), buckets));
     }
 
-    private int mark(Attempt attempt) {
-        return Objects.hash(attempt, seed);
+    private OptionalInt hash(Attempt attempt) {
+        return OptionalInt.of(Objects.hash(attempt, seed));
     }
 }
