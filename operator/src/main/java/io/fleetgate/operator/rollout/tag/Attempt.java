@@ -6,7 +6,6 @@ import io.fleetgate.operator.oci.RegistryTag;
 import io.fleetgate.operator.runtime.queue.RegistryLimiter;
 import io.fleetgate.rollout.chart.artifact.RegistryOptions;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
-import io.fleetgate.rollout.chart.name.RenderNames;
 import io.fleetgate.rollout.reconcile.TagStep;
 import java.util.Optional;
 
@@ -14,6 +13,7 @@ import java.util.Optional;
  * One registry operation for an artifact. A different registry or different credentials make a different attempt.
  *
  * @param uid the UID of the artifact
+ * @param isOfBootstrap whether the older tags of the repository may have to be deleted first
  * @param registry the Registry that supplies the credentials
  * @param secret the Secret with the credentials; empty for anonymous access
  */
@@ -22,6 +22,7 @@ record Attempt(
         String uid,
         ObjectKey artifact,
         RegistryTag tag,
+        boolean isOfBootstrap,
         ObjectKey registry,
         Optional<ObjectKey> secret) {
 
@@ -45,17 +46,11 @@ record Attempt(
                         spec,
                         step.object().spec().repository(),
                         step.object().spec().tag()),
+                step.isOfBootstrap(),
                 registry,
                 step.credentials() instanceof TagCredentials.OfRegistry(var own)
                         ? RegistryOptions.secret(own)
                         : Optional.empty());
-    }
-
-    /** Whether the tag is in the bootstrap repository of a Target in the artifact's namespace. */
-    boolean isOfBootstrap() {
-        return RenderNames.bootstrapTarget(
-                        artifact.namespace(), tag.repository().replaceFirst("^.*/([^/]+/[^/]+)$", "$1"))
-                .isPresent();
     }
 
     RegistryLimiter.Lane lane() {

@@ -66,8 +66,8 @@ class AttemptsTest {
     @Test
     void differentAttemptForAnArtifactDiscardsTheResult() throws Exception {
         answered.countDown();
-        Attempt head =
-                new Attempt(Attempt.Purpose.CHECK, WEB.uid(), WEB.artifact(), WEB.tag(), WEB.registry(), WEB.secret());
+        Attempt head = new Attempt(
+                Attempt.Purpose.CHECK, WEB.uid(), WEB.artifact(), WEB.tag(), false, WEB.registry(), WEB.secret());
         assertThat(attempts.join(WEB)).isEmpty();
         notified.poll(10, TimeUnit.SECONDS);
 

@@ -15,6 +15,7 @@ final class TestAttempts {
                 namespace + "/" + artifact,
                 new ObjectKey(namespace, artifact),
                 new RegistryTag(RegistryTag.Scheme.HTTP, host, artifact, "v1"),
+                false,
                 new ObjectKey(namespace, "main"),
                 Optional.empty());
     }

@@ -7,6 +7,8 @@ import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
+import io.fleetgate.rollout.chart.name.RenderNames;
+import io.fleetgate.rollout.chart.task.TaskType;
 import io.fleetgate.rollout.desired.TagFailure;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +28,19 @@ public sealed interface TagStep extends Step {
     @Override
     default ObjectId id() {
         return ObjectId.of(object());
+    }
+
+    /**
+     * Whether the chart is a bootstrap, according to {@code spec.type} of its tasks. An artifact has no such field, so the name of its
+     * repository decides once the tasks are deleted.
+     */
+    default boolean isOfBootstrap() {
+        return pushers().isEmpty()
+                ? RenderNames.bootstrapTarget(
+                                object().namespace(), object().spec().repository())
+                        .filter(target -> !target.name().contains("/"))
+                        .isPresent()
+                : pushers().stream().anyMatch(task -> TaskType.isBootstrap(task.spec()));
     }
 
     /**

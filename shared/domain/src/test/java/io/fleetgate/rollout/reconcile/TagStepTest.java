@@ -1,0 +1,47 @@
+package io.fleetgate.rollout.reconcile;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fleetgate.api.solar.RenderTaskSpec;
+import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.fixture.Fleet;
+import io.fleetgate.fixture.Yaml;
+import io.fleetgate.rollout.chart.artifact.TagCredentials;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TagStepTest {
+
+    @ParameterizedTest
+    @CsvSource({"bootstrap, true", "release, false"})
+    void theTypeOfAStoredTaskDecidesWhetherTheChartIsABootstrap(String type, boolean isBootstrap) {
+        var task = SolarKinds.RENDER_TASK.cast(Fleet.object(Yaml.object("RenderTask", "fleet/t", "", "type: " + type)));
+
+        assertThat(step("fleet/bootstrap-berlin", List.of(task)).isOfBootstrap())
+                .isEqualTo(isBootstrap);
+        assertThat(step("charts/web", List.of(task)).isOfBootstrap()).isEqualTo(isBootstrap);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fleet/bootstrap-berlin, true",
+        "other/bootstrap-berlin, false",
+        "fleet/fleet/release-web, false",
+        "fleet/bootstrap-apps/release-web, false"
+    })
+    void withoutATaskTheRepositoryDecides(String repository, boolean isBootstrap) {
+        assertThat(step(repository, List.of()).isOfBootstrap()).isEqualTo(isBootstrap);
+    }
+
+    private static TagStep step(String repository, List<FleetObject<RenderTaskSpec>> tasks) {
+        var artifact = Fleet.object(Yaml.object("RenderArtifact", "fleet/a", "", "repository: " + repository));
+        var registry = Fleet.object(Yaml.object("Registry", "fleet/main", "", ""));
+        return new TagStep.DeleteTag(
+                SolarKinds.RENDER_ARTIFACT.cast(artifact),
+                new TagCredentials.Anonymous(SolarKinds.REGISTRY.cast(registry)),
+                List.of(),
+                tasks);
+    }
+}
