@@ -17,7 +17,6 @@ import io.fleetgate.operator.runtime.gateway.WriteGateway;
 import io.fleetgate.operator.runtime.health.HealthServer;
 import io.fleetgate.operator.runtime.health.Metrics;
 import io.fleetgate.operator.runtime.leader.ControllerGroup;
-import io.fleetgate.operator.runtime.leader.LeaderMetrics;
 import io.fleetgate.operator.runtime.leader.Leadership;
 import io.fleetgate.operator.runtime.leader.LeaseConfig;
 import io.fleetgate.operator.runtime.leader.LeaseElection;
@@ -68,7 +67,7 @@ final class Operator implements AutoCloseable {
         this.groups = isProvisioner
                 ? List.of(provisioner(config, metrics.registry()))
                 : controllers(config, metrics.registry());
-        LeaderMetrics.addTo(metrics.registry(), leadership);
+        leadership.measure(metrics.registry());
     }
 
     /** Starts the health server and joins the leader election. Returns the health address with the actual port. */
@@ -119,7 +118,7 @@ final class Operator implements AutoCloseable {
                 Capacity.of("operator"),
                 gateway,
                 leadership,
-                new StepLog().and(RolloutEvents.recordedBy(events)),
+                new StepLog(RolloutEvents.recordedBy(events)),
                 registry);
 
         Optional<ConfigControllers> configs =

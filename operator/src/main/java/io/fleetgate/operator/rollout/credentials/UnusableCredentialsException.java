@@ -6,14 +6,11 @@ import io.fleetgate.operator.oci.TagResponse;
 public final class UnusableCredentialsException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    private final String message;
-
     UnusableCredentialsException(String message) {
         super(message, null, false, false);
-        this.message = message;
     }
 
     public TagResponse.Failed answer() {
-        return new TagResponse.Failed(TagResponse.Fault.CREDENTIALS, message);
+        return new TagResponse.Failed(TagResponse.Fault.CREDENTIALS, String.valueOf(getMessage()));
     }
 }

@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Logs every write with its object, step and outcome. */
-public final class StepLog implements StepObserver {
+/** Logs every write with its object, step and outcome, then notifies another observer. */
+public record StepLog(StepObserver next) implements StepObserver {
     private static final Logger LOG = LoggerFactory.getLogger(StepLog.class);
 
     @Override
@@ -18,6 +18,7 @@ public final class StepLog implements StepObserver {
                 .addKeyValue("step", step.getClass().getSimpleName())
                 .addKeyValue("outcome", describe(outcome))
                 .log("write");
+        next.performed(step, outcome, decidedOn);
     }
 
     private static Level level(Outcome outcome) {

@@ -13,12 +13,4 @@ public interface StepObserver {
      * @param decidedOn the snapshot that the step was based on
      */
     void performed(Step step, Outcome outcome, Snapshot decidedOn);
-
-    /** Returns an observer that notifies this one, then the other. */
-    default StepObserver and(StepObserver other) {
-        return (step, outcome, decidedOn) -> {
-            performed(step, outcome, decidedOn);
-            other.performed(step, outcome, decidedOn);
-        };
-    }
 }

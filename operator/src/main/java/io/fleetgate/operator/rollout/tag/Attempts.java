@@ -25,13 +25,13 @@ final class Attempts implements AutoCloseable {
     private final RegistryLimiter<Attempt> limiter =
             new RegistryLimiter<>(PER_REGISTRY, System::nanoTime, Attempt::lane, Attempt::uid);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Question question;
+    private final Request request;
     private final Consumer<ObjectKey> enqueue;
 
     private record Begun(CompletableFuture<Result> result, long since) {}
 
     @FunctionalInterface
-    interface Question {
+    interface Request {
         Result of(Attempt attempt) throws InterruptedException;
     }
 
@@ -40,8 +40,8 @@ final class Attempts implements AutoCloseable {
      *
      * @param enqueue called with an artifact when its attempt has a slot or a result
      */
-    Attempts(Question question, Consumer<ObjectKey> enqueue) {
-        this.question = question;
+    Attempts(Request request, Consumer<ObjectKey> enqueue) {
+        this.request = request;
         this.enqueue = enqueue;
     }
 
@@ -106,7 +106,7 @@ final class Attempts implements AutoCloseable {
 
     private void run(Attempt attempt, CompletableFuture<Result> result) {
         try {
-            result.complete(question.of(attempt));
+            result.complete(request.of(attempt));
         } catch (InterruptedException _) {
             result.complete(new Result.Asked(new TagResponse.Stopped()));
         } catch (RuntimeException | StackOverflowError e) {

@@ -82,7 +82,7 @@ public final class LeaseElection implements Leadership {
 
     @Override
     public List<String> missing() {
-        return stored.trouble().sentences();
+        return stored.errors();
     }
 
     @Override

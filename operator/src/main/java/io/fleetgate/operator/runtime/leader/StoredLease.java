@@ -11,12 +11,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the Lease. Updates use optimistic concurrency, so one of two concurrent updates fails. */
 final class StoredLease {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredLease.class);
     private static final Duration RELEASED = Duration.ofSeconds(1);
     private static final int RELEASE_ATTEMPTS = 3;
     private static final String NO_RESPONSE = "no valid response from the API server";
@@ -26,7 +30,7 @@ final class StoredLease {
     private final String namespace;
     private final String name;
     private final Duration defaultDuration;
-    private final RepeatedErrorLog trouble;
+    private volatile List<String> errors = List.of();
 
     /**
      * Creates an accessor for one Lease.
@@ -38,12 +42,11 @@ final class StoredLease {
         this.namespace = namespace;
         this.name = name;
         this.defaultDuration = defaultDuration;
-        this.trouble = new RepeatedErrorLog("the Lease " + namespace + "/" + name + " cannot be read or written: ");
     }
 
-    /** The current error in reading or writing the Lease. */
-    RepeatedErrorLog trouble() {
-        return trouble;
+    /** The current error in reading or writing the Lease, if there is one. */
+    List<String> errors() {
+        return errors;
     }
 
     @Nullable
@@ -129,20 +132,29 @@ final class StoredLease {
     private <T extends @Nullable Object> T call(Supplier<T> request) {
         try {
             T answer = request.get();
-            trouble.over();
+            errors = List.of();
             return answer;
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                trouble.over();
+                errors = List.of();
             } else if (e.getCode() > 0) {
-                trouble.met("the API server answers HTTP " + e.getCode());
+                failed("the API server answers HTTP " + e.getCode());
             } else {
-                trouble.met(NO_RESPONSE);
+                failed(NO_RESPONSE);
             }
             throw e;
         } catch (RuntimeException e) {
-            trouble.met(NO_RESPONSE);
+            failed(NO_RESPONSE);
             throw new KubernetesClientException(NO_RESPONSE, e);
+        }
+    }
+
+    /** Logs a recurring error once, until it clears or a different error occurs. */
+    private void failed(String cause) {
+        List<String> now = List.of("the Lease " + this + " cannot be read or written: " + cause);
+        if (!now.equals(errors)) {
+            errors = now;
+            LOG.warn(now.getFirst());
         }
     }
 }

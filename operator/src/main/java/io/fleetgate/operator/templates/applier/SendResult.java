@@ -20,17 +20,17 @@ sealed interface SendResult {
      *
      * @param conflicts empty unless other field managers own fields that the write changes
      */
-    record Failed(ApplyError obstacle, List<FieldConflict> conflicts) implements SendResult {
-        public Failed(ApplyError obstacle) {
-            this(obstacle, List.of());
+    record Failed(ApplyError error, List<FieldConflict> conflicts) implements SendResult {
+        public Failed(ApplyError error) {
+            this(error, List.of());
         }
     }
 
     default Optional<ApplyError> failure() {
-        return this instanceof Failed failed ? Optional.of(failed.obstacle()) : Optional.empty();
+        return this instanceof Failed failed ? Optional.of(failed.error()) : Optional.empty();
     }
 
     default boolean failedFor(Cause cause) {
-        return failure().filter(obstacle -> obstacle.cause() == cause).isPresent();
+        return failure().filter(error -> error.cause() == cause).isPresent();
     }
 }

@@ -64,7 +64,7 @@ final class ConfigReconciler {
     }
 
     /** Returns the delay until the next reconcile; empty to wait for an event. */
-    Optional<Duration> over(ObjectKey key) {
+    Optional<Duration> reconcile(ObjectKey key) {
         try {
             Optional<FleetObject<?>> config = parts.configs()
                     .find(key)
@@ -75,7 +75,7 @@ final class ConfigReconciler {
                 informers.forget(key);
                 retries.succeeded(key);
             }
-            return config.flatMap(found -> watcher.renderings(found).map(renderings -> over(found, renderings)));
+            return config.flatMap(found -> watcher.renderings(found).map(renderings -> reconcile(found, renderings)));
         } catch (UndecidableException e) {
             LOG.atDebug()
                     .addKeyValue("config", key)
@@ -87,7 +87,7 @@ final class ConfigReconciler {
         return Optional.of(retries.failed(key));
     }
 
-    private Duration over(FleetObject<?> config, Renderings renderings) {
+    private Duration reconcile(FleetObject<?> config, Renderings renderings) {
         Owner owner = new Owner(config, settings.policy());
         Applier applier = applier(owner);
         if (applier.pause().isPositive()) {

@@ -73,7 +73,7 @@ final class ConfigWatcher {
      *
      * @throws UndecidableException if the config cache is not synced
      */
-    Set<ObjectKey> follow(Snapshot configs) {
+    Set<ObjectKey> update(Snapshot configs) {
         Map<ObjectKey, Tracked> before = tracked;
         Map<ObjectKey, Tracked> now = new TreeMap<>();
         configs.readable()

@@ -98,7 +98,7 @@ final class LeaderSession implements AutoCloseable {
                 changes.drainPermits();
                 Snapshot now = configs.snapshot();
                 if (now.completeness(HapticKinds.TEMPLATE_CONFIG) instanceof Completeness.Complete) {
-                    queue.addAll(watcher.follow(now));
+                    queue.addAll(watcher.update(now));
                 }
             }
         } catch (InterruptedException e) {
@@ -115,7 +115,7 @@ final class LeaderSession implements AutoCloseable {
         stalls.begin(config);
         try {
             return reconciler
-                    .over(config)
+                    .reconcile(config)
                     .<ReconcileResult>map(ReconcileResult.Waiting::new)
                     .orElse(ReconcileResult.DONE);
         } finally {
