@@ -37,7 +37,8 @@ class HandoffIT {
     void targetIsNotWrittenUntilItsNamespaceHasTheMarker() {
         try (RunningControllers controllers = waiting()) {
             assertThat(writes()).isEmpty();
-            assertThat(controllers.notices()).containsExactly("targets wait for a tenant in namespace " + site.name());
+            assertThat(controllers.notices())
+                    .containsExactly("Targets are waiting for a tenant to be provisioned in namespace " + site.name());
 
             mark(BoundaryObject.CORE_ROLE.objectName());
 

@@ -68,7 +68,7 @@ class ProcessIT {
                 "--lease-name=operator");
         String url = process.inputReader().readLine().substring("ready ".length());
 
-        awaitError(process, "LeaseElection leading");
+        awaitError(process, "LeaseElection became the leader");
         assertThat(health.get(url + "/metrics").body())
                 .contains("fleetgate_operator_leader 1.0\n", "fleetgate_operator_leader_tenures_total 1.0\n");
 

@@ -38,7 +38,7 @@ class TagFailuresIT {
         assertThat(chart.events("OCICleanupFailed"))
                 .singleElement()
                 .asString()
-                .startsWith("Warning DeleteFailed: " + chart.registry().host() + " answers 500");
+                .startsWith("Warning DeleteFailed: " + chart.registry().host() + " returned HTTP 500");
     }
 
     @Test

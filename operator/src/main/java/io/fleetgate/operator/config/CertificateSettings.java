@@ -62,10 +62,11 @@ public record CertificateSettings(
                     "10s",
                     "Interval between checks of the Secret. API servers get the same time to load a new caBundle."),
             new Setting(
-                    "rotation-patience",
+                    "rotation-timeout",
                     "DURATION",
                     "10m",
-                    "How long a rotation may take before it is reported as stalled."));
+                    "How long a rotation may take before it is reported as stalled. The rotation continues.",
+                    List.of("rotation-patience")));
 
     /** Empty unless the operator manages the certificates. */
     static Optional<CertificateSettings> of(SettingValues values, Scope scope) {
@@ -81,7 +82,7 @@ public record CertificateSettings(
                 values.oneOf("webhook-key", List.of("ec", "rsa")).equals("rsa") ? KeyType.RSA : KeyType.EC,
                 replicas(values),
                 values.duration("rotation-interval"),
-                values.duration("rotation-patience"));
+                values.duration("rotation-timeout"));
         return Optional.of(settings).filter(_ -> isOurs);
     }
 

@@ -71,8 +71,12 @@ public record OperatorConfig(
             "1s",
             "Minimum interval between applies of a config whose inputs change constantly. A prune waits five intervals for further deletions.");
 
-    private static final Setting WRITES_AT_ONCE =
-            new Setting("writes-at-once", "COUNT", "16", "Maximum concurrent writes to the API server.");
+    private static final Setting CONCURRENT_WRITES = new Setting(
+            "max-concurrent-writes",
+            "COUNT",
+            "16",
+            "Maximum concurrent writes to the API server.",
+            List.of("writes-at-once"));
     private static final Setting WRITE_RATE =
             new Setting("writes-per-second", "COUNT", "1000", "Maximum writes per second to the API server.");
     private static final Setting FAIL_CLOSED = new Setting(
@@ -96,7 +100,7 @@ public record OperatorConfig(
                     FeatureSettings.ALL,
                     ScopeSettings.ALL,
                     TenancySettings.ALL,
-                    List.of(APPLY_INTERVAL, WRITES_AT_ONCE, WRITE_RATE),
+                    List.of(APPLY_INTERVAL, CONCURRENT_WRITES, WRITE_RATE),
                     List.of(RESYNC, FleetSettings.RESOLVER_FALLBACK, FleetSettings.REGISTRY_BINDING_STRICT),
                     RegistrySettings.SETTINGS,
                     CertificateSettings.SETTINGS,
@@ -124,7 +128,7 @@ public record OperatorConfig(
                 configScope,
                 TenancySettings.policy(values, configScope),
                 values.duration(APPLY_INTERVAL.name()),
-                new WriteLimits(values.count(WRITES_AT_ONCE.name()), values.count(WRITE_RATE.name())),
+                new WriteLimits(values.count(CONCURRENT_WRITES.name()), values.count(WRITE_RATE.name())),
                 values.duration(RESYNC.name()),
                 FleetSettings.rollout(values),
                 RegistrySettings.of(values),

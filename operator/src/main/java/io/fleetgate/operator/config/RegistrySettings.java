@@ -42,19 +42,19 @@ public record RegistrySettings(
             "release-chart-names",
             "constant|per-release",
             "constant",
-            "The name in Chart.yaml of release charts. With per-release, as in SolAr, each new winner reinstalls the application.");
+            "The name in Chart.yaml of release charts. With per-release, as in SolAr, the application is reinstalled when another Release replaces the current one.");
     private static final Setting DELETE_TAGS =
             new Setting("delete-tags", "true|false", "true", "Delete the tag of a chart that no Target uses any more.");
     private static final Setting GRACE_PERIOD = new Setting(
             "tag-grace-period",
             "DURATION",
             "1h",
-            "How long such a tag is kept before it is deleted; 0s deletes it at once.");
+            "How long the tag of an unused chart is kept. With 0s, it is deleted immediately.");
     private static final Setting TOKEN_SERVERS = new Setting(
             "token-servers",
             "HOST,...",
             "",
-            "Token servers that may receive registry credentials. A server in the registry's own domain always may.");
+            "Token servers that may receive registry credentials, in addition to those in the registry's own domain.");
     private static final Setting CA = new Setting(
             "registry-ca",
             "FILE",
@@ -109,7 +109,7 @@ public record RegistrySettings(
             if (!HOST.matcher(host).matches()) {
                 values.refuse(
                         setting.name(),
-                        "names '" + host
+                        "contains '" + host
                                 + "', which is not a lower-case host name; write it without scheme, port and path");
             }
         }
@@ -130,7 +130,7 @@ public record RegistrySettings(
                     values.refuse(CA.name(), message + "; " + fix);
             }
         } catch (IOException _) {
-            values.refuse(CA.name(), "cannot be read; name a PEM file with the CA's certificate");
+            values.refuse(CA.name(), "cannot be read; set it to the path of a PEM file with the CA certificate");
         }
         return List.of();
     }

@@ -53,7 +53,7 @@ public record Scope(Set<ControllerName> controllers, Set<String> namespaces) {
                             controllers::add,
                             () -> values.refuse(
                                     "controllers",
-                                    "names " + name + ", which is not a controller; valid names are "
+                                    "contains " + name + ", which is not a controller; valid names are "
                                             + ControllerName.NAMES));
         }
         if (values.set("controllers").isEmpty()) {
@@ -71,7 +71,7 @@ public record Scope(Set<ControllerName> controllers, Set<String> namespaces) {
         Set<String> namespaces = values.set("namespaces");
         for (String namespace : namespaces) {
             if (!DnsLabel.isValid(namespace)) {
-                values.refuse("namespaces", "names '" + namespace + "', which is not a valid namespace name");
+                values.refuse("namespaces", "contains '" + namespace + "', which is not a valid namespace name");
             }
         }
         return namespaces;

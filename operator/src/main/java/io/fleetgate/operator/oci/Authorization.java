@@ -59,8 +59,9 @@ final class Authorization {
     /** The fix for an authentication failure. */
     String advice() {
         return login.isPresent()
-                ? "check that the credentials in the Registry's Secret are valid and may " + action.verb() + " there"
-                : "the request had no credentials; put username and password, or a .dockerconfigjson with this host, into the Secret that spec.solarSecretRef of the Registry names";
+                ? "check that the credentials in the Registry's Secret are valid and have " + action.verb()
+                        + " permission for the repository"
+                : "the request had no credentials; add username and password, or a .dockerconfigjson with this host, to the Secret in spec.solarSecretRef of the Registry";
     }
 
     /** Prepares the header for one of the challenges. Returns false if none can be met. */
@@ -79,7 +80,7 @@ final class Authorization {
         login.ifPresent(given -> request.header("Authorization", given.basic()));
         Reply reply = exchange(request.build());
         String message =
-                "the token server " + server.getAuthority() + " of " + tag.host() + " answers " + reply.phrase();
+                "the token server " + server.getAuthority() + " of " + tag.host() + " returned HTTP " + reply.phrase();
         if (reply.status() == 401 || reply.status() == 403) {
             throw RegistryException.ofCredentials(message + ": " + advice());
         }
@@ -112,11 +113,13 @@ final class Authorization {
                 .filter(address -> REALM.matcher(address).matches())
                 .filter(address -> address.startsWith("https:") || tag.scheme() == RegistryTag.Scheme.HTTP)
                 .flatMap(address -> WebAddress.parse(address + "?" + query))
-                .orElseThrow(() -> RegistryException.ofRegistry(
-                        tag.host() + " names a token server that is not used: its URL is invalid or not HTTPS"));
+                .orElseThrow(
+                        () -> RegistryException.ofRegistry(
+                                tag.host()
+                                        + " requires a token server whose URL is invalid or not HTTPS; correct the registry's token realm"));
         if (!servers.areFor(tag.host(), server.getHost())) {
-            throw RegistryException.ofRegistry(tag.host() + " names the token server " + server.getHost()
-                    + ", which is not used because it is outside the registry's domain; run the operator with --token-servers="
+            throw RegistryException.ofRegistry(tag.host() + " requires the token server " + server.getHost()
+                    + ", which is not trusted because it is outside the registry's domain; run the operator with --token-servers="
                     + server.getHost() + " to trust it with the credentials");
         }
         return server;

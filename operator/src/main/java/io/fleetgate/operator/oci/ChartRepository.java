@@ -53,8 +53,8 @@ public final class ChartRepository {
                 return tags;
             }
             if (!require(reply, "listing the tags for").json().isObject()) {
-                throw RegistryException.ofRegistry(tag.host()
-                        + " answers a tag list with something that is not JSON; correct spec.hostname of the Registry");
+                throw RegistryException.ofRegistry(
+                        tag.host() + " returned a tag list that is not JSON; correct spec.hostname of the Registry");
             }
             reply.json().path("tags").forEach(name -> tags.add(name.asText()));
             Matcher next = NEXT_PAGE.matcher(String.join(",", reply.headers().allValues("Link")));
@@ -67,7 +67,7 @@ public final class ChartRepository {
 
     /** The manifest of a tag that {@link #tags} has listed. */
     public Manifest manifest(String name) throws RegistryException, InterruptedException {
-        Reply reply = require(session.exchange("GET", tag.manifest(name)), "reading the predecessor of");
+        Reply reply = require(session.exchange("GET", tag.manifest(name)), "reading the bootstrap that precedes");
         Map<String, String> annotations = new HashMap<>();
         reply.json().path("annotations").forEachEntry((key, value) -> annotations.put(key, value.asText()));
         return new Manifest(reply.body(), annotations);
@@ -99,10 +99,9 @@ public final class ChartRepository {
         return WebAddress.resolve(base, reference)
                 .filter(address ->
                         "https".equals(address.getScheme()) || base.getScheme().equals(address.getScheme()))
-                .orElseThrow(
-                        () -> RegistryException.ofRegistry(
-                                tag.host() + " continues at an address that is missing, invalid or not HTTPS;"
-                                        + " behind a load balancer, configure the registry's external URL or X-Forwarded-Proto"));
+                .orElseThrow(() -> RegistryException.ofRegistry(tag.host()
+                        + " returned a Location or Link header that is missing, invalid or not HTTPS;"
+                        + " behind a load balancer, configure the registry's external URL or X-Forwarded-Proto"));
     }
 
     /**
@@ -125,10 +124,10 @@ public final class ChartRepository {
 
     /** A failure of the whole registry is reported on other tasks too, so its message names no tag. */
     private RegistryException failure(Reply reply, String action) {
-        String answer = tag.host() + " answers " + reply.phrase();
+        String answer = tag.host() + " returned HTTP " + reply.phrase();
         String ofTag = answer + " when " + action + " " + tag.phrase() + "; ";
         if (reply.isRedirect()) {
-            return RegistryException.ofRegistry(answer + " and redirects to " + reply.destination()
+            return RegistryException.ofRegistry(answer + " with a redirect to " + reply.destination()
                     + "; correct spec.hostname or spec.plainHTTP of the Registry");
         }
         return switch (reply.status()) {
@@ -141,10 +140,10 @@ public final class ChartRepository {
             case 403 ->
                 RegistryException.ofCredentials(ofTag + session.loginAdvice()).ofOneRepository();
             case 429 ->
-                RegistryException.ofRegistry(answer + "; raise its rate limit if this lasts")
+                RegistryException.ofRegistry(answer + "; raise its rate limit if the error persists")
                         .retryAfter(reply.retryAfter());
             case 502, 503, 504 ->
-                RegistryException.ofRegistry(answer + "; check the registry's health if this lasts")
+                RegistryException.ofRegistry(answer + "; check the registry's health if the error persists")
                         .retryAfter(reply.retryAfter());
             case 404 ->
                 RegistryException.ofRegistry(ofTag

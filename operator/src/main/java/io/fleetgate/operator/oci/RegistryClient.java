@@ -103,8 +103,8 @@ public final class RegistryClient implements AutoCloseable {
 
     private static String invalidHost(String host) {
         return RegistryAddress.holdsLogin(host)
-                ? "spec.hostname of the Registry carries a user name or a password; write the host alone, and put the"
-                        + " credentials into the Secret that spec.solarSecretRef names"
+                ? "spec.hostname of the Registry contains a user name or a password; remove it, and put the"
+                        + " credentials in the Secret in spec.solarSecretRef"
                 : "'" + host + "' is not a valid registry host; correct spec.hostname of the Registry";
     }
 

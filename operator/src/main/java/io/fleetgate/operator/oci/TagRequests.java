@@ -60,7 +60,8 @@ record TagRequests(RegistryTag tag, Session session) {
         if (version.isOfRegistry()) {
             return new TagResponse.Absent();
         }
-        String message = tag.host() + " answers 404 for " + tag.phrase() + " and " + version.phrase() + " to /v2/";
+        String message =
+                tag.host() + " returned HTTP 404 for " + tag.phrase() + " and " + version.phrase() + " for /v2/";
         if (isAuthorization(version)) {
             return new TagResponse.Failed(
                     TagResponse.Fault.CREDENTIALS,
@@ -78,7 +79,7 @@ record TagRequests(RegistryTag tag, Session session) {
 
     /** {@code request} completes the message between the status and the tag, such as "when deleting". */
     private TagResponse failed(Reply reply, String request) {
-        String message = tag.host() + " answers " + reply.phrase() + " " + request + " " + tag.phrase() + ": ";
+        String message = tag.host() + " returned HTTP " + reply.phrase() + " " + request + " " + tag.phrase() + ": ";
         if (isAuthorization(reply)) {
             return new TagResponse.Failed(
                     TagResponse.Fault.CREDENTIALS, message + session.loginAdvice() + OR_KEEP_TAGS);
@@ -94,7 +95,7 @@ record TagRequests(RegistryTag tag, Session session) {
         return switch (reply.status()) {
             case 400, 405 -> "it does not allow deleting manifests; enable deletion in the registry" + OR_KEEP_TAGS;
             case 404 -> "the tag still exists; enable deletion in the registry" + OR_KEEP_TAGS;
-            default -> "retrying; check the registry's health if this lasts";
+            default -> "retrying; check the registry's health if the error persists";
         };
     }
 }

@@ -98,7 +98,7 @@ final class BoundaryWriter {
             return items.isArray() && items.isEmpty() ? Optional.empty() : Optional.of(ProvisionError.STALE);
         } catch (IOException e) {
             return Optional.of(ProvisionError.failed(
-                    "nothing is removed while " + id.kind().plural() + " cannot be listed: " + e.getMessage()));
+                    "the cleanup is paused, because " + id.kind().plural() + " cannot be listed: " + e.getMessage()));
         }
     }
 }

@@ -51,7 +51,8 @@ public final class Handoffs implements NamespaceGate, AutoCloseable {
     public synchronized Optional<String> notice() {
         return Optional.of(new TreeSet<>(waiting.keySet()))
                 .filter(namespaces -> !namespaces.isEmpty())
-                .map(namespaces -> "targets wait for a tenant in namespace " + FirstFew.of(namespaces));
+                .map(namespaces ->
+                        "Targets are waiting for a tenant to be provisioned in namespace " + FirstFew.of(namespaces));
     }
 
     @Override

@@ -33,7 +33,7 @@ public record FailurePolicies(WriteGateway gateway, String namespace) implements
 
     @Override
     public String name() {
-        return "failurePolicy Fail";
+        return "the switch to failurePolicy Fail";
     }
 
     @Override
@@ -44,7 +44,7 @@ public record FailurePolicies(WriteGateway gateway, String namespace) implements
                 .toList();
         if (all.stream().noneMatch(each -> each.name().equals(WebhookConfigDocument.INSTALLED))) {
             return Optional.of("the ValidatingWebhookConfiguration " + WebhookConfigDocument.INSTALLED
-                    + " to exist; install the chart again");
+                    + " to exist; reinstall the chart");
         }
         List<String> awaited = new ArrayList<>();
         for (InstalledWebhookConfig webhookConfig : all) {
@@ -89,7 +89,7 @@ public record FailurePolicies(WriteGateway gateway, String namespace) implements
                 && refused.message().contains(InstalledWebhookConfig.CANARY + "\" denied the request")) {
             return Optional.empty();
         }
-        return Optional.of("the webhook to answer a canary: "
+        return Optional.of("the webhook to answer a canary request: "
                 + (outcome instanceof Outcome.Written ? "the API server did not call it" : outcome.errorMessage()));
     }
 
@@ -102,7 +102,7 @@ public record FailurePolicies(WriteGateway gateway, String namespace) implements
                     .addKeyValue(
                             "failurePolicy",
                             fields.at("/webhooks/0/failurePolicy").asText())
-                    .log("failurePolicy written");
+                    .log("updated the failurePolicy");
         }
         return Optional.of("a write to " + webhookConfig.name() + " to take effect");
     }

@@ -48,7 +48,8 @@ public record PathRotation(WriteGateway gateway, Runnable afterWrite) implements
             LOG.atInfo().log("wrote a new secret path");
             afterWrite.run();
         }
-        return Optional.of("the path of " + SecretPath.WEBHOOK + " to stay as written");
+        return Optional.of(
+                "the new path of " + SecretPath.WEBHOOK + " to take effect; check whether another client reverts it");
     }
 
     private static String newSecret() {

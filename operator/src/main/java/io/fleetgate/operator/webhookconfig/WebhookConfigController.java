@@ -116,7 +116,7 @@ public final class WebhookConfigController implements ControllerGroup, Leadershi
             if (awaited.isEmpty()) {
                 lastUpToDate = System.nanoTime();
             }
-            return awaited.filter(_ -> isOverdue()).map(what -> reconciler.name() + " still waits for " + what);
+            return awaited.filter(_ -> isOverdue()).map(what -> reconciler.name() + " is still waiting for " + what);
         } catch (IOException | UndecidableException e) {
             return Optional.of(reconciler.name() + " is blocked: " + e.getMessage());
         } catch (RuntimeException e) {
@@ -125,7 +125,7 @@ public final class WebhookConfigController implements ControllerGroup, Leadershi
                     .addKeyValue("reconciler", reconciler.name())
                     .setCause(e)
                     .log("reconcile failed");
-            return Optional.of(reconciler.name() + " is blocked: see the log");
+            return Optional.of(reconciler.name() + " failed unexpectedly; see the operator's log");
         }
     }
 

@@ -162,9 +162,9 @@ class OperatorConfigTest {
     void anUnknownControllerIsNamedBesideTheKnownOnes() {
         assertThat(problems(Map.of("controllers", "profile,tenant,ships")))
                 .containsExactly(
-                        "--controllers=profile,tenant,ships names tenant, which is not a controller; valid names are "
+                        "--controllers=profile,tenant,ships contains tenant, which is not a controller; valid names are "
                                 + KNOWN,
-                        "--controllers=profile,tenant,ships names ships, which is not a controller; valid names are "
+                        "--controllers=profile,tenant,ships contains ships, which is not a controller; valid names are "
                                 + KNOWN);
     }
 
@@ -180,7 +180,7 @@ class OperatorConfigTest {
         assertThat(problems(Map.of("namespaces", namespaces)))
                 .singleElement()
                 .asString()
-                .startsWith("--namespaces=" + namespaces + " names '")
+                .startsWith("--namespaces=" + namespaces + " contains '")
                 .endsWith("', which is not a valid namespace name");
     }
 
@@ -203,9 +203,9 @@ class OperatorConfigTest {
     @ParameterizedTest
     @ValueSource(strings = {"0", "-1", "1000001", "sixteen", "", "1.5"})
     void limitsAreWholeNumbers(String value) {
-        assertThat(problems(Map.of("writes-at-once", value, "writes-per-second", value)))
+        assertThat(problems(Map.of("max-concurrent-writes", value, "writes-per-second", value)))
                 .containsExactly(
-                        "--writes-at-once=" + value + " must be a whole number from 1 to 1000000",
+                        "--max-concurrent-writes=" + value + " must be a whole number from 1 to 1000000",
                         "--writes-per-second=" + value + " must be a whole number from 1 to 1000000");
     }
 
@@ -225,7 +225,7 @@ class OperatorConfigTest {
                         "lease-retry-period", "20s",
                         "controllers", "ships",
                         "namespaces", "A",
-                        "writes-at-once", "none",
+                        "max-concurrent-writes", "none",
                         "resync", "never",
                         "resolver-fallback", "first",
                         "log-format", "xml")))

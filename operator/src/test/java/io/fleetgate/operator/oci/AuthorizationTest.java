@@ -82,7 +82,7 @@ class AuthorizationTest {
 
         assertThatThrownBy(
                         () -> authorization.canMeet(List.of("Bearer realm=\"http://" + registry.host() + "/token\"")))
-                .hasMessageContaining("its URL is invalid or not HTTPS");
+                .hasMessageContaining("whose URL is invalid or not HTTPS");
         assertThat(registry.requests()).isEmpty();
     }
 
@@ -96,7 +96,7 @@ class AuthorizationTest {
                         TagResponse.Failed.class,
                         failed -> assertThat(failed.message())
                                 .contains(
-                                        "names the token server localhost, which is not used",
+                                        "requires the token server localhost, which is not trusted",
                                         "--token-servers=localhost"));
         assertThat(registry.asked("GET")).isZero();
     }

@@ -61,7 +61,7 @@ class RegistryClientTest {
         registry.script("HEAD", 404);
         registry.script("GET", exchange -> FakeRegistry.answer(exchange, status, page));
 
-        assertThat(fixture.failure()).contains("answers 404 for charts/web:v1 and " + status + " to /v2/");
+        assertThat(fixture.failure()).contains("returned HTTP 404 for charts/web:v1 and " + status + " for /v2/");
     }
 
     @ParameterizedTest(name = "/v2/ answers {0}")
@@ -74,7 +74,7 @@ class RegistryClientTest {
         assertThat(fixture.delete()).isInstanceOfSatisfying(TagResponse.Failed.class, failed -> {
             assertThat(failed.fault()).isEqualTo(Fault.CREDENTIALS);
             assertThat(failed.message())
-                    .contains(status + " to /v2/, so it may be hiding the tag: the request had no credentials");
+                    .contains(status + " for /v2/, so it may be hiding the tag: the request had no credentials");
         });
     }
 
@@ -82,7 +82,7 @@ class RegistryClientTest {
     void notFoundForAnExistingTagIsAFailure() throws Exception {
         registry.script("DELETE", 404);
 
-        assertThat(fixture.failure()).contains("answers 404 when deleting charts/web:v1: the tag still exists");
+        assertThat(fixture.failure()).contains("returned HTTP 404 when deleting charts/web:v1: the tag still exists");
     }
 
     @Test
@@ -90,14 +90,14 @@ class RegistryClientTest {
         registry.script("DELETE", 404);
         registry.script("HEAD", 503);
 
-        assertThat(fixture.failure()).contains("answers 503 when checking charts/web:v1: retrying");
+        assertThat(fixture.failure()).contains("returned HTTP 503 when checking charts/web:v1: retrying");
     }
 
     @Test
     void status200IsVerifiedByAnExistenceCheck() throws Exception {
         registry.script("DELETE", exchange -> FakeRegistry.answer(exchange, 200, "<html>Log in</html>"));
 
-        assertThat(fixture.failure()).contains("answers 200 when deleting charts/web:v1");
+        assertThat(fixture.failure()).contains("returned HTTP 200 when deleting charts/web:v1");
 
         registry.script("HEAD", 404);
         assertThat(fixture.delete()).isEqualTo(new TagResponse.Deleted());
@@ -115,11 +115,11 @@ class RegistryClientTest {
 
     @ParameterizedTest(name = "{0}: {2}")
     @CsvSource({
-        "403, CREDENTIALS, 'answers 403 when deleting charts/web:v1: the request had no credentials'",
-        "405, REGISTRY, 'answers 405 when deleting charts/web:v1: it does not allow deleting manifests'",
-        "429, REGISTRY, 'answers 429 when deleting charts/web:v1: retrying'",
-        "500, REGISTRY, 'answers 500 when deleting charts/web:v1: retrying'",
-        "307, REGISTRY, 'answers 307 when deleting charts/web:v1: it redirects to another path'"
+        "403, CREDENTIALS, 'returned HTTP 403 when deleting charts/web:v1: the request had no credentials'",
+        "405, REGISTRY, 'returned HTTP 405 when deleting charts/web:v1: it does not allow deleting manifests'",
+        "429, REGISTRY, 'returned HTTP 429 when deleting charts/web:v1: retrying'",
+        "500, REGISTRY, 'returned HTTP 500 when deleting charts/web:v1: retrying'",
+        "307, REGISTRY, 'returned HTTP 307 when deleting charts/web:v1: it redirects to another path'"
     })
     void anyOtherAnswerIsAFailureThatSaysWhatToDo(int status, Fault fault, String message) throws Exception {
         registry.script("DELETE", status);
@@ -138,7 +138,7 @@ class RegistryClientTest {
                         exchange, 503, "{\"errors\": [{\"code\": \"TOOMANYREQUESTS\", \"message\": \"<script>\"}]}"));
 
         assertThat(fixture.failure())
-                .contains("answers 503 TOOMANYREQUESTS when")
+                .contains("returned HTTP 503 TOOMANYREQUESTS when")
                 .doesNotContain("script");
     }
 

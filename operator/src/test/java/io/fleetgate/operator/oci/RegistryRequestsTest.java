@@ -46,7 +46,7 @@ class RegistryRequestsTest {
             }
         });
 
-        assertThat(fixture.failure()).contains("answers 500 when");
+        assertThat(fixture.failure()).contains("returned HTTP 500 when");
     }
 
     @Test
@@ -92,7 +92,7 @@ class RegistryRequestsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "'', is not a valid registry host",
-        "robot:hunter2@registry.example.com, 'spec.hostname of the Registry carries a user name or a password'",
+        "robot:hunter2@registry.example.com, 'spec.hostname of the Registry contains a user name or a password'",
         "registry.example.com/path, is not a valid registry host",
         "registry..example.com, is not a valid registry host",
         "registry.example.com:70000, is not a valid registry host",

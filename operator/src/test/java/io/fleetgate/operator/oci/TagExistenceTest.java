@@ -54,7 +54,7 @@ class TagExistenceTest {
                 .isInstanceOfSatisfying(
                         TagResponse.Failed.class,
                         failed -> assertThat(failed.message())
-                                .startsWith(registry.host() + " answers " + status
+                                .startsWith(registry.host() + " returned HTTP " + status
                                         + " when checking charts/web:v1: retrying"));
     }
 

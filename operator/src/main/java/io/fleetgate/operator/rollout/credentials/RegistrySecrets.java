@@ -74,7 +74,7 @@ public final class RegistrySecrets {
             return JSON.readTree(body.readNBytes(MAX_BYTES));
         } catch (ReadFailure failure) {
             if (failure.isForbidden()) {
-                throw new UnusableCredentialsException("the operator may not read Secret " + secret
+                throw new UnusableCredentialsException("the operator is not allowed to read Secret " + secret
                         + "; bind ClusterRole "
                         + OperatorAccess.CREDENTIALS_ROLE
                         + " to the operator's ServiceAccount with a RoleBinding in namespace " + secret.namespace());

@@ -54,7 +54,7 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
      * @param every the resync interval
      */
     public void start(int workers, Duration every) {
-        Thread.ofVirtual().name("triggers").start(eventHandler);
+        Thread.ofVirtual().name("fleet-events").start(eventHandler);
         resync.start(eventHandler::enqueueAll, every);
         queue.limitRegular(workers);
         controller.start(workers + WorkQueue.URGENT_SLOTS, Thread.ofVirtual());

@@ -143,7 +143,7 @@ public final class ChartPublisher {
         LOG.atDebug()
                 .addKeyValue("chart", task.address().url())
                 .addKeyValue("digest", chart.digest())
-                .log("pushed");
+                .log("pushed a chart");
         return done(task, "pushed");
     }
 

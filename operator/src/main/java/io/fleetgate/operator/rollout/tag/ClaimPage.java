@@ -72,7 +72,7 @@ final class ClaimPage {
 
     private void fields(Map<String, Field> wanted) throws IOException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw ReadFailure.malformed("an object is expected in a list");
+            throw ReadFailure.malformed("expected a JSON object in the list");
         }
         for (String field = json.nextFieldName(); field != null; field = json.nextFieldName()) {
             json.nextToken();

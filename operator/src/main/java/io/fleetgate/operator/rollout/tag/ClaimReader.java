@@ -41,7 +41,7 @@ final class ClaimReader {
         do {
             next = page(namespace, next, artifacts, claims);
             if (System.nanoTime() - end > 0) {
-                throw ReadFailure.malformed("a list takes longer than " + LIST_TIMEOUT.toSeconds() + " s");
+                throw ReadFailure.malformed("the list request took longer than " + LIST_TIMEOUT.toSeconds() + " s");
             }
         } while (!next.isEmpty());
         return claims;

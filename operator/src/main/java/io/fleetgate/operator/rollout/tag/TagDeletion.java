@@ -72,7 +72,7 @@ public final class TagDeletion implements AutoCloseable {
     /** Starts or continues a step. Does not wait for the registry. */
     public Outcome perform(TagStep step, StepWriter writer) throws InterruptedException {
         if (attempts.isBeingDeleted(step.object().metadata().uid())) {
-            return new Outcome.Postponed("the registry has not answered yet", FALLBACK_RETRY);
+            return new Outcome.Postponed("the registry has not responded yet", FALLBACK_RETRY);
         }
         Attempt attempt = Attempt.of(step);
         Duration wait = attempts.hasResult(attempt) ? Duration.ZERO : backoff.left(attempt);
@@ -81,7 +81,7 @@ public final class TagDeletion implements AutoCloseable {
         }
         Optional<Result> result = attempts.join(attempt);
         if (result.isEmpty()) {
-            return new Outcome.Postponed("the registry has not answered yet", FALLBACK_RETRY);
+            return new Outcome.Postponed("the registry has not responded yet", FALLBACK_RETRY);
         }
         return switch (result.get()) {
             case Result.Asked(TagResponse answer) -> {
@@ -89,7 +89,7 @@ public final class TagDeletion implements AutoCloseable {
                 yield finish(step, attempt, answer, writer);
             }
             case Result.Claimed(ObjectKey binding) ->
-                new Outcome.Postponed("RenderBinding " + binding + " claims the chart", SOON);
+                new Outcome.Postponed("RenderBinding " + binding + " still references the chart", SOON);
             case Result.Undecided(String why, Duration retryAfter) ->
                 new Outcome.Postponed(why, backoff.failed(attempt, retryAfter));
         };

@@ -63,7 +63,9 @@ public final class HealthServer implements AutoCloseable {
         try {
             this.server.bind(new InetSocketAddress(address.host(), address.port()), BACKLOG);
         } catch (BindException e) {
-            throw new IOException("cannot listen on " + address + ": " + e.getMessage() + "; choose another", e);
+            throw new IOException(
+                    "cannot listen on " + address + ": " + e.getMessage() + "; choose another address with --listen",
+                    e);
         }
         this.address = address.withPort(server.getAddress().getPort());
     }

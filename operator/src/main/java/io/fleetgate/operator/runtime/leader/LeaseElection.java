@@ -149,7 +149,7 @@ public final class LeaseElection implements Leadership {
         LOG.atInfo()
                 .addKeyValue("identity", identity)
                 .addKeyValue("lease", stored)
-                .log("leading");
+                .log("became the leader");
         try {
             listener.onStarted();
             String reason = current.awaitEnd();

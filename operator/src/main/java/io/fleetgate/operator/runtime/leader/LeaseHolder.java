@@ -37,7 +37,7 @@ final class LeaseHolder {
     /** Records that another replica holds the Lease, and returns whether it has expired. */
     synchronized boolean hasRunOut(LeaderElectionRecord held) {
         if (seen == null || !seen.getHolderIdentity().equals(held.getHolderIdentity())) {
-            LOG.atInfo().addKeyValue("leader", held.getHolderIdentity()).log("another replica leads");
+            LOG.atInfo().addKeyValue("leader", held.getHolderIdentity()).log("another replica is the leader");
         }
         if (!held.equals(seen)) {
             seen = held;

@@ -138,7 +138,7 @@ final class StoredLease {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
                 errors = List.of();
             } else if (e.getCode() > 0) {
-                failed("the API server answers HTTP " + e.getCode());
+                failed("the API server answered HTTP " + e.getCode());
             } else {
                 failed(NO_RESPONSE);
             }

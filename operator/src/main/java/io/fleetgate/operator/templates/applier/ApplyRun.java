@@ -94,7 +94,7 @@ record ApplyRun(
                     .cause()
                     .at(
                             address,
-                            "is kept, because it could not be recreated: "
+                            "was not deleted, because it could not be recreated: "
                                     + against.get().message()));
         }
         return switch (sender.send(writes.delete(address, live))) {

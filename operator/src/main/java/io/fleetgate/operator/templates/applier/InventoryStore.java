@@ -86,7 +86,7 @@ final class InventoryStore {
     void write(Owner owner, Inventory inventory, Sender sender) {
         if (!isCurrent(owner, sender.cluster())) {
             refresh(owner, sender.cluster());
-            throw UndecidableException.notAnswered("the inventory has changed, and is read again");
+            throw UndecidableException.notAnswered("the inventory has changed since it was read; retrying");
         }
         if (epoch > 0 && stored.isSealed() && inventory.equals(stored.inventory())) {
             return;
@@ -144,8 +144,8 @@ final class InventoryStore {
             pause.atLeast(SUPERSEDED);
             LOG.atWarn()
                     .addKeyValue("config", owner.key())
-                    .log("the inventory has the epoch of a later leader; nothing is written for a minute");
-            throw UndecidableException.notAnswered("another leader has taken the inventory over");
+                    .log("a newer leader has written the inventory; pausing writes for one minute");
+            throw UndecidableException.notAnswered("a newer leader has written the inventory");
         }
     }
 

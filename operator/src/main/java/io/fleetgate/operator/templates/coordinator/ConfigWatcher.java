@@ -81,7 +81,8 @@ final class ConfigWatcher {
                 .forEach(config -> add(now, config, () -> eligibility(config)));
         configs.unreadable(HapticKinds.TEMPLATE_CONFIG)
                 .values()
-                .forEach(config -> add(now, config.asRead(), () -> unfit("it cannot be read: " + config.why())));
+                .forEach(
+                        config -> add(now, config.asRead(), () -> unfit("the config cannot be read: " + config.why())));
         watch(now.entrySet().stream()
                 .map(each -> new ConfigWatches(
                         each.getKey(), each.getValue().renderings().watches()))
@@ -136,7 +137,7 @@ final class ConfigWatcher {
                     .addKeyValue("config", config.key())
                     .setCause(bug)
                     .log("a config cannot be compiled because of a bug");
-            return unfit("it cannot be compiled because of a bug; see the operator's log");
+            return unfit("the config cannot be compiled because of a bug; see the operator's log");
         }
     }
 

@@ -30,7 +30,7 @@ public final class WatchedConfigController implements LeadershipListener, AutoCl
     private final ConfigStore configs;
     private final WatchedConfigReconciler reconciler;
     private final WorkQueue<String> queue = new WorkQueue<>();
-    private final Controller<String> controller = new Controller<>("registrar", queue, _ -> reconcile());
+    private final Controller<String> controller = new Controller<>("watched-webhook-config", queue, _ -> reconcile());
     private volatile List<String> notices = List.of();
 
     /**

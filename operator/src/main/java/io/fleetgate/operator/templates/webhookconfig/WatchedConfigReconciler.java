@@ -81,8 +81,8 @@ final class WatchedConfigReconciler {
     private Optional<String> sync(Optional<ObjectNode> wanted) throws IOException, InterruptedException {
         var present = stored.find(WebhookConfigDocument.NAME);
         if (present.isPresent() && !WebhookConfigDocument.isOurs(present.get())) {
-            return Optional.of("a " + WebhookConfigDocument.KIND.name() + " that Fleetgate does not own is named "
-                    + WebhookConfigDocument.NAME + "; watched resources are not validated until it is removed");
+            return Optional.of(WebhookConfigDocument.KIND.name() + " " + WebhookConfigDocument.NAME
+                    + " exists and is not owned by Fleetgate; watched resources are not validated until you delete it");
         }
         for (Step.Write step : WebhookConfigSteps.of(wanted, present)) {
             Optional<String> error = error(gateway.perform(step));
@@ -105,7 +105,7 @@ final class WatchedConfigReconciler {
                     Outcome.KindNotServed _,
                     Outcome.Unknown _,
                     Outcome.Postponed _ ->
-                Optional.of("cannot write the webhook configuration for watched resources: " + outcome);
+                Optional.of("cannot write the webhook configuration for watched resources: " + outcome.errorMessage());
         };
     }
 }

@@ -10,6 +10,7 @@ import io.fleetgate.certs.rotation.RotationStep;
 import io.fleetgate.cluster.read.ApiServer;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.core.text.Count;
 import io.fleetgate.core.text.FirstFew;
 import io.fleetgate.operator.config.CertificateSettings;
 import io.fleetgate.operator.runtime.gateway.WriteGateway;
@@ -83,14 +84,16 @@ public final class CertificateReconciler implements WebhookConfigReconciler {
         return switch (rotation.next(observe(secret, webhookConfigs.bundles()), Instant.now())) {
             case RotationStep.Store(CertificateSet set, String why) -> {
                 write(secret.replacedBy(set, server.read(OWNER)), why);
-                yield Optional.of("the next step");
+                yield Optional.of("the update of Secret " + secretKey + " to take effect");
             }
             case RotationStep.Publish(CaBundle bundle) -> {
                 for (ForcedApply write : webhookConfigs.publishing(bundle)) {
-                    write(write, "a caBundle of " + bundle.certificates().size());
+                    write(
+                            write,
+                            "a caBundle with " + Count.of(bundle.certificates().size(), "certificate"));
                 }
                 afterPublishing.run();
-                yield Optional.of("the caBundle of " + FirstFew.of(webhookConfigs.without(bundle)));
+                yield Optional.of("the caBundle of " + FirstFew.of(webhookConfigs.without(bundle)) + " to be updated");
             }
             case RotationStep.Wait(String forWhat) -> Optional.of(forWhat);
             case RotationStep.Rest() -> Optional.empty();
@@ -116,7 +119,7 @@ public final class CertificateReconciler implements WebhookConfigReconciler {
                 .propertyStream()
                 .anyMatch(annotation -> annotation.getKey().startsWith("cert-manager.io/"))) {
             throw new IOException(object.at("/metadata/name").asText()
-                    + " has annotations of cert-manager; remove them, or use --webhook-certs=cert-manager");
+                    + " has cert-manager annotations; remove them, or use --webhook-certs=cert-manager");
         }
     }
 
@@ -125,7 +128,7 @@ public final class CertificateReconciler implements WebhookConfigReconciler {
             LOG.atInfo()
                     .addKeyValue("object", Address.of(apply.write()))
                     .addKeyValue("what", what)
-                    .log("certificates written");
+                    .log("updated the certificates");
         }
     }
 }

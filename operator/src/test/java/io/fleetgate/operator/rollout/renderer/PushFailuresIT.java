@@ -33,13 +33,13 @@ class PushFailuresIT {
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        "401, AuthFailed, check that the credentials in the Registry's Secret are valid and may push there",
-        "403, AuthFailed, answers 403 when pushing fleet/fleet/release-shop",
+        "401, AuthFailed, check that the credentials in the Registry's Secret are valid and have push permission",
+        "403, AuthFailed, returned HTTP 403 when pushing fleet/fleet/release-shop",
         "404, RegistryUnavailable, create the repository or its project",
         "429, RegistryUnavailable, raise its rate limit",
         "503, RegistryUnavailable, check the registry's health",
         "307, RegistryUnavailable, correct spec.hostname or spec.plainHTTP",
-        "200, RegistryUnavailable, answers 200 when pushing"
+        "200, RegistryUnavailable, returned HTTP 200 when pushing"
     })
     void aRefusedPushIsExplainedOnTaskAndTargetAndRecovers(int status, String reason, String advice) throws Exception {
         registry.script("POST", status);

@@ -40,7 +40,7 @@ class TagDeletionIT {
         assertThat(second).isInstanceOf(Outcome.Postponed.class);
         assertThat(fixture.registry().asked("DELETE")).isEqualTo(1);
         assertThat(fixture.conditions())
-                .contains("DeleteFailed", fixture.registry().host() + " answers 500");
+                .contains("DeleteFailed", fixture.registry().host() + " returned HTTP 500");
     }
 
     @Test

@@ -80,7 +80,10 @@ class TagLoginIT {
         fixture.perform(fixture.withRegistrySecret());
 
         assertThat(fixture.conditions())
-                .contains("AuthFailed", "may not read Secret shared/push", "fleetgate-operator-registry-credentials");
+                .contains(
+                        "AuthFailed",
+                        "is not allowed to read Secret shared/push",
+                        "fleetgate-operator-registry-credentials");
         assertThat(fixture.registry().requests()).isEmpty();
     }
 

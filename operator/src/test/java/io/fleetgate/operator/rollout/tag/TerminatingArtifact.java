@@ -90,7 +90,7 @@ final class TerminatingArtifact implements AutoCloseable {
         Outcome outcome;
         do {
             outcome = begin(step);
-        } while (outcome instanceof Outcome.Postponed(String why, var _) && why.contains("not answered yet"));
+        } while (outcome instanceof Outcome.Postponed(String why, var _) && why.contains("not responded yet"));
         return outcome;
     }
 

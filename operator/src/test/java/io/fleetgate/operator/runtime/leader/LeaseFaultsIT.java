@@ -124,8 +124,8 @@ class LeaseFaultsIT {
 
     @ParameterizedTest
     @CsvSource({
-        "403, {}, the API server answers HTTP 403",
-        "500, {}, the API server answers HTTP 500",
+        "403, {}, the API server answered HTTP 403",
+        "500, {}, the API server answered HTTP 500",
         "200, nonsense, no valid response from the API server"
     })
     void leaseErrorIsReportedUntilItClears(int status, String body, String why) throws InterruptedException {

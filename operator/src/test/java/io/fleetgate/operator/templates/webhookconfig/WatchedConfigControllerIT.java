@@ -85,7 +85,7 @@ class WatchedConfigControllerIT {
 
         controller.onStarted();
 
-        await(() -> controller.notices().toString().contains("that Fleetgate does not own"));
+        await(() -> controller.notices().toString().contains("is not owned by Fleetgate"));
         assertThat(registered().orElseThrow().at("/metadata/labels").isMissingNode())
                 .isTrue();
     }

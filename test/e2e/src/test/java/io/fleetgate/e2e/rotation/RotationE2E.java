@@ -123,7 +123,7 @@ class RotationE2E {
         plane.crash("--webhook-replicas=");
         CaBundle before = plane.askForRotation();
 
-        awaitNotice("waits for a replica to serve");
+        awaitNotice("waiting for a replica to serve");
 
         plane.crash();
         plane.awaitReplaced(before);
@@ -134,11 +134,11 @@ class RotationE2E {
         plane.person()
                 .annotate(RotationPlane.WEBHOOK_CONFIG, "cert-manager.io/inject-ca-from", "fleetgate-system/webhook");
 
-        awaitNotice("has annotations of cert-manager");
+        awaitNotice("has cert-manager annotations");
         String key = stored("ca.key");
         CaBundle before = plane.askForRotation();
         plane.crash();
-        awaitNotice("has annotations of cert-manager");
+        awaitNotice("has cert-manager annotations");
 
         assertThat(stored("ca.key")).isEqualTo(key);
         plane.person().patch(RotationPlane.WEBHOOK_CONFIG, "{metadata: {annotations: null}}");

@@ -185,7 +185,7 @@ class ProvisionerE2E implements ProvisioningRules, CleanupRules {
         new TestedConfig(site.person(), "edge").store(Rendered.map("rendered"));
         try (FleetgateProcess operator = FleetgateProcess.start(
                 plane.controlPlane(), FleetgateProcess.OPERATOR, "operator", "--tenancy=multi")) {
-            operator.await(() -> operator.get("/readyz").body().contains("targets wait for a tenant"));
+            operator.await(() -> operator.get("/readyz").body().contains("Targets are waiting for a tenant"));
             operator.awaitLog("is not handed over");
             assertThat(plane.controlPlane().auditLog().writesOf(FleetgateProcess.userOf(FleetgateProcess.OPERATOR)))
                     .noneMatch(write -> write.namespace().equals(site.name()));
