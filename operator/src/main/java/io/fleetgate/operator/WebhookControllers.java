@@ -51,12 +51,7 @@ record WebhookControllers(OperatorConfig config, WriteGateway gateway, String na
         return Optional.of(measured(
                 "admission.open",
                 "1 while a webhook configuration that should fail closed is open or missing.",
-                new WebhookConfigController(
-                        ClusterClient.create(config.kubeconfig()),
-                        ReadTimeouts.within(config.staleAfter()),
-                        new FailurePolicies(gateway, namespace),
-                        CANARY_INTERVAL,
-                        CANARY_INTERVAL.multipliedBy(2))));
+                controller(new FailurePolicies(gateway, namespace), CANARY_INTERVAL)));
     }
 
     /** {@code afterWrite} runs when the path has changed. */
@@ -64,12 +59,13 @@ record WebhookControllers(OperatorConfig config, WriteGateway gateway, String na
         if (!config.writesSecretPath()) {
             return Optional.empty();
         }
-        return Optional.of(new WebhookConfigController(
-                ClusterClient.create(config.kubeconfig()),
-                ReadTimeouts.within(config.staleAfter()),
-                new PathRotation(gateway, afterWrite),
-                PATH_INTERVAL,
-                PATH_INTERVAL.multipliedBy(2)));
+        return Optional.of(controller(new PathRotation(gateway, afterWrite), PATH_INTERVAL));
+    }
+
+    private WebhookConfigController controller(WebhookConfigReconciler reconciler, Duration interval) {
+        KubernetesClient client = ClusterClient.create(config.kubeconfig());
+        ReadTimeouts reads = ReadTimeouts.within(config.staleAfter());
+        return new WebhookConfigController(client, reads, reconciler, interval, interval.multipliedBy(2));
     }
 
     private ControllerGroup measured(String gauge, String description, WebhookConfigController controller) {

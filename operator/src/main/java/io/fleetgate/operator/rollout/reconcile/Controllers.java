@@ -4,23 +4,10 @@ import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.operator.config.ControllerName;
-import java.util.Map;
+import java.util.Locale;
 
 /** Maps a write to the controller that is responsible for it. */
 final class Controllers {
-    private static final Map<Kind<?>, ControllerName> BY_KIND = Map.ofEntries(
-            Map.entry(SolarKinds.PROFILE, ControllerName.PROFILE),
-            Map.entry(SolarKinds.RELEASE_BINDING, ControllerName.RELEASEBINDING),
-            Map.entry(SolarKinds.RELEASE, ControllerName.RELEASE),
-            Map.entry(SolarKinds.COMPONENT_VERSION, ControllerName.COMPONENTVERSION),
-            Map.entry(SolarKinds.COMPONENT, ControllerName.COMPONENT),
-            Map.entry(SolarKinds.TARGET, ControllerName.TARGET),
-            Map.entry(SolarKinds.REGISTRY, ControllerName.REGISTRY),
-            Map.entry(SolarKinds.REGISTRY_BINDING, ControllerName.REGISTRYBINDING),
-            Map.entry(SolarKinds.RENDER_TASK, ControllerName.RENDERTASK),
-            Map.entry(SolarKinds.RENDER_ARTIFACT, ControllerName.RENDERARTIFACT),
-            Map.entry(SolarKinds.REFERENCE_GRANT, ControllerName.REFERENCEGRANT));
-
     private Controllers() {}
 
     /**
@@ -38,10 +25,6 @@ final class Controllers {
                 || (step instanceof Step.Create && kind.equals(SolarKinds.RENDER_ARTIFACT))) {
             return ControllerName.TARGET;
         }
-        ControllerName name = BY_KIND.get(kind);
-        if (name == null) {
-            throw new IllegalArgumentException("no controller writes " + kind);
-        }
-        return name;
+        return ControllerName.valueOf(kind.name().toUpperCase(Locale.ROOT));
     }
 }

@@ -28,6 +28,10 @@ public final class FleetEventHandler implements StoreListener, Runnable {
         this.backlog = new Backlog(store);
     }
 
+    Backlog backlog() {
+        return backlog;
+    }
+
     WorkQueue<ObjectId> queue() {
         return queue;
     }
@@ -40,30 +44,6 @@ public final class FleetEventHandler implements StoreListener, Runnable {
     @Override
     public void changed(StoreChange change) {
         backlog.add(change);
-    }
-
-    /** Starts handling changes, and enqueues every key. */
-    void resume() {
-        backlog.resume();
-    }
-
-    /** Enqueues every key, unless the handler is paused. */
-    void enqueueAll() {
-        backlog.requestResync();
-    }
-
-    /** Stops handling changes. */
-    void pause() {
-        backlog.pause();
-    }
-
-    /** Whether the keys of all changes have been enqueued. */
-    boolean isQuiet() {
-        return backlog.isQuiet();
-    }
-
-    void close() {
-        backlog.close();
     }
 
     @Override

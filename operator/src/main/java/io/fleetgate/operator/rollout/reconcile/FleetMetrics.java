@@ -16,11 +16,7 @@ import java.util.function.ToIntFunction;
 
 /** Gauges for the state of the fleet. */
 public final class FleetMetrics {
-    private final Supplier<Snapshot> store;
-
-    private FleetMetrics(Supplier<Snapshot> store) {
-        this.store = store;
-    }
+    private FleetMetrics() {}
 
     /**
      * Registers the gauges.
@@ -28,22 +24,21 @@ public final class FleetMetrics {
      * @param store supplies snapshots that maintain {@link FleetCounts#all}
      */
     public static void addTo(MeterRegistry registry, Supplier<Snapshot> store) {
-        new FleetMetrics(store).addTo(registry);
-    }
 
-    private void addTo(MeterRegistry registry) {
         for (String reason : reasons()) {
-            Gauge.builder("fleetgate.operator.bindings", this, fleet -> fleet.bindings(reason))
+            Gauge.builder(
+                            "fleetgate.operator.bindings",
+                            () -> number(store, FleetCounts.BINDINGS, tally -> tally.of(reason)))
                     .description("ReleaseBindings by the reason of their Accepted condition")
                     .tag("reason", reason)
-                    .strongReference(true)
                     .register(registry);
         }
         for (Kind<?> kind : SolarKinds.ALL) {
-            Gauge.builder("fleetgate.operator.deletion.blocked", this, fleet -> fleet.blocked(kind))
+            Gauge.builder(
+                            "fleetgate.operator.deletion.blocked",
+                            () -> number(store, FleetCounts.deletions(kind), FleetCounts::blocked))
                     .description("Terminating objects whose deletion is blocked")
                     .tag("kind", kind.name())
-                    .strongReference(true)
                     .register(registry);
         }
     }
@@ -58,16 +53,8 @@ public final class FleetMetrics {
         return reasons;
     }
 
-    private double bindings(String reason) {
-        return number(FleetCounts.BINDINGS, tally -> tally.of(reason));
-    }
-
-    private double blocked(Kind<?> kind) {
-        return number(FleetCounts.deletions(kind), FleetCounts::blocked);
-    }
-
     /** Returns NaN rather than zero while the kind is not synced. */
-    private double number(Projection<Tally> projection, ToIntFunction<Tally> count) {
+    private static double number(Supplier<Snapshot> store, Projection<Tally> projection, ToIntFunction<Tally> count) {
         try {
             return count.applyAsInt(store.get().readable().value(projection));
         } catch (UndecidableException e) {

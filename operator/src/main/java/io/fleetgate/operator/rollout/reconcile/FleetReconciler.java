@@ -25,6 +25,7 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
     private static final int MAX_CONSECUTIVE_RECONCILES = 100;
 
     private final FleetEventHandler eventHandler;
+    private final Backlog backlog;
     private final WorkQueue<ObjectId> queue;
     private final ObjectReconciler objects;
     private final Consumer<ObjectId> reconciled;
@@ -41,6 +42,7 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
      */
     public FleetReconciler(FleetEventHandler eventHandler, ObjectReconciler objects, Consumer<ObjectId> reconciled) {
         this.eventHandler = eventHandler;
+        this.backlog = eventHandler.backlog();
         this.queue = eventHandler.queue();
         this.objects = objects;
         this.reconciled = reconciled;
@@ -55,7 +57,7 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
      */
     public void start(int workers, Duration every) {
         Thread.ofVirtual().name("fleet-events").start(eventHandler);
-        resync.start(eventHandler::enqueueAll, every);
+        resync.start(backlog::requestResync, every);
         queue.limitRegular(workers);
         controller.start(workers + WorkQueue.URGENT_SLOTS, Thread.ofVirtual());
     }
@@ -63,21 +65,21 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
     @Override
     public void onStarted() {
         controller.resume();
-        eventHandler.resume();
+        backlog.resume();
         isOn = true;
     }
 
     @Override
     public void onStopped() {
         isOn = false;
-        eventHandler.pause();
+        backlog.pause();
         controller.pause();
     }
 
     /** Whether this replica is the leader and has no work left. */
     public boolean isQuiet() {
         // The order matters: a key enters the queue before the change that caused it counts as handled.
-        return isOn && eventHandler.isQuiet() && queue.depth().isEmpty() && eventHandler.isQuiet();
+        return isOn && backlog.isQuiet() && queue.depth().isEmpty() && backlog.isQuiet();
     }
 
     /** Registers the gauges of the work queue. */
@@ -88,7 +90,7 @@ public final class FleetReconciler implements LeadershipListener, AutoCloseable 
     @Override
     public void close() {
         resync.close();
-        eventHandler.close();
+        backlog.close();
         controller.close();
         objects.close();
     }

@@ -7,7 +7,7 @@ import io.github.bucket4j.TimeMeter;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
-import java.time.InstantSource;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +23,6 @@ public final class EventRecorder implements AutoCloseable {
     private final String instance;
     private final EventAggregator aggregator;
     private final EventRateLimiter rateLimiter;
-    private final InstantSource clock;
     private final Counter dropped;
     private final RecordedEvents recorded = new RecordedEvents();
     private final Thread thread;
@@ -48,7 +47,6 @@ public final class EventRecorder implements AutoCloseable {
         this.instance = instance;
         this.aggregator = new EventAggregator(window, System::nanoTime);
         this.rateLimiter = new EventRateLimiter(TimeMeter.SYSTEM_NANOTIME);
-        this.clock = InstantSource.system();
         this.dropped = Counter.builder("fleetgate.operator.events.dropped")
                 .description("Events that were dropped or that the API server rejected.")
                 .register(registry);
@@ -97,8 +95,7 @@ public final class EventRecorder implements AutoCloseable {
     private boolean trySend(EventAggregator.Aggregate aggregate) throws InterruptedException {
         try {
             return rateLimiter.tryAcquire(aggregate.last().regarding())
-                    && sender.send(EventDocument.create(aggregate, clock.instant(), instance))
-                            instanceof Outcome.Written;
+                    && sender.send(EventDocument.create(aggregate, Instant.now(), instance)) instanceof Outcome.Written;
         } catch (RuntimeException e) {
             // A bug in one Event must not stop the sender thread.
             LOG.atError()

@@ -33,10 +33,10 @@ class FleetEventHandlerTest {
 
     @Test
     void turningOnEnqueuesEverything() throws InterruptedException {
-        handler.resume();
+        handler.backlog().resume();
 
         assertThat(enqueued()).containsExactly(BASE, RELEASE, BERLIN, OSLO);
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
@@ -85,10 +85,10 @@ class FleetEventHandlerTest {
         resume();
         relabel("oslo", "env: prod");
 
-        handler.pause();
+        handler.backlog().pause();
         relabel("oslo", "env: test");
 
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
         assertThat(handler.queue().depth()).isEqualTo(new QueueDepth(0, 0, 0));
     }
 
@@ -100,12 +100,14 @@ class FleetEventHandlerTest {
         relabel("berlin", "env: test");
 
         assertThat(enqueued()).isEmpty();
-        assertThat(handler.isQuiet()).as("quiet with a resync pending").isFalse();
+        assertThat(handler.backlog().isQuiet())
+                .as("quiet with a resync pending")
+                .isFalse();
 
         setSyncState(SolarKinds.PROFILE, Completeness.COMPLETE);
 
         assertThat(enqueued()).containsExactly(BASE, RELEASE, BERLIN, OSLO);
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
@@ -118,14 +120,14 @@ class FleetEventHandlerTest {
         setSyncState(SolarKinds.PROFILE, Completeness.COMPLETE);
 
         assertThat(enqueued()).containsExactly(BASE, RELEASE, BERLIN, OSLO);
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
     void nothingIsEnqueuedUntilEveryKindIsSynced() throws InterruptedException {
         setSyncState(SolarKinds.PROFILE, Completeness.NOT_SYNCED);
         setSyncState(SolarKinds.RELEASE, Completeness.NOT_SYNCED);
-        handler.resume();
+        handler.backlog().resume();
 
         assertThat(enqueued()).isEmpty();
         setSyncState(SolarKinds.PROFILE, Completeness.COMPLETE);
@@ -156,7 +158,7 @@ class FleetEventHandlerTest {
         relabel("berlin", "env: test");
 
         assertThat(enqueued()).containsExactly(BASE, RELEASE, BERLIN, OSLO);
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
@@ -170,7 +172,7 @@ class FleetEventHandlerTest {
 
     @Test
     void objectAddedWhileTurningOnIsEnqueued() throws InterruptedException {
-        handler.resume();
+        handler.backlog().resume();
         fleet = fleet.with(Fleet.object(Yaml.target("fleet/rome", "env: prod")));
 
         assertThat(enqueued()).contains("Target fleet/rome");
@@ -184,24 +186,24 @@ class FleetEventHandlerTest {
         }
 
         assertThat(enqueued()).containsExactly(BASE, RELEASE, BERLIN, OSLO);
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
     void resyncIsIgnoredWhileOff() throws InterruptedException {
         resume();
-        handler.pause();
+        handler.backlog().pause();
 
-        handler.enqueueAll();
+        handler.backlog().requestResync();
 
-        assertThat(handler.isQuiet()).isTrue();
+        assertThat(handler.backlog().isQuiet()).isTrue();
     }
 
     @Test
     void closedHandlerEnqueuesNothing() throws InterruptedException {
-        handler.resume();
+        handler.backlog().resume();
 
-        handler.close();
+        handler.backlog().close();
 
         assertThat(handler.enqueueNext()).isFalse();
     }
@@ -212,7 +214,7 @@ class FleetEventHandlerTest {
     }
 
     private void resume() throws InterruptedException {
-        handler.resume();
+        handler.backlog().resume();
         enqueued();
     }
 
