@@ -213,7 +213,8 @@ class UpgradeE2E {
         long position = controlPlane.auditLog().length();
 
         restart();
-        release.await(() -> writesFrom(position).stream().anyMatch(write -> write.name().equals("edge-inventory-0")));
+        release.await(() ->
+                writesFrom(position).stream().anyMatch(write -> write.name().equals("edge-inventory-0")));
         awaitQuiet();
 
         assertThat(writesFrom(position))
