@@ -8,7 +8,6 @@ import io.fleetgate.e2e.process.Poll;
 import io.fleetgate.operator.applying.Person;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -23,17 +22,23 @@ public final class Leftovers {
     /** Removes finalizers too, so no operator may be running. */
     public static void delete(ControlPlane controlPlane) throws IOException, InterruptedException {
         try (Person person = new Person(Administrator.config(controlPlane), "default")) {
-            Poll.until("no fleet and no config is left", () -> deleteAll(person).isEmpty());
+            Poll.until("no fleet and no config is left", () -> {
+                deleteAll(person);
+                return listAll(person).findAny().isEmpty();
+            });
         }
     }
 
-    /** Returns the objects that it found. Dependents are deleted first, so that the garbage collector gets no backlog. */
-    private static List<StoredObject> deleteAll(Person person) {
-        return FleetgateKinds.WITHOUT_TENANTS.stream()
-                .flatMap(kind -> list(person, kind.apiVersion(), kind.plural()))
+    /** Dependents are deleted first, so that the garbage collector gets no backlog. */
+    private static void deleteAll(Person person) {
+        var _ = listAll(person)
                 .sorted(Comparator.comparing(object -> !object.metadata().has("ownerReferences")))
                 .gather(Gatherers.mapConcurrent(CONCURRENT_REQUESTS, object -> delete(person, object)))
                 .toList();
+    }
+
+    private static Stream<StoredObject> listAll(Person person) {
+        return FleetgateKinds.WITHOUT_TENANTS.stream().flatMap(kind -> list(person, kind.apiVersion(), kind.plural()));
     }
 
     private static Stream<StoredObject> list(Person person, String apiVersion, String plural) {
