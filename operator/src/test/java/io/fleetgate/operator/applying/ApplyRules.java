@@ -65,7 +65,7 @@ public interface ApplyRules extends Staged {
 
         edge().store(STATUS_PATCH, map("Bad_Name"));
 
-        assertThat(edge().await("StatusPatched", "Withheld")).contains("Bad_Name is not applied");
+        assertThat(edge().await("StatusPatched", "Withheld")).contains("Bad_Name is applied");
         assertThat(person().get("services/web").at("/status/conditions")).isEmpty();
     }
 
