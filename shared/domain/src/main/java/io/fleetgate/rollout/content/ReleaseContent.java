@@ -21,11 +21,12 @@ public record ReleaseContent(
     /**
      * The entrypoint of the ComponentVersion.
      *
+     * @param helmName the name in the chart's metadata, if the ComponentVersion states it
      * @param defaults the values that the ComponentVersion gives the chart
      */
-    public record Chart(String repository, String tag, boolean isInsecure, String defaults) {
+    public record Chart(String repository, String tag, boolean isInsecure, String helmName, String defaults) {
         /** The entrypoint is missing, or the caller may not read it. */
-        public static final Chart UNKNOWN = new Chart("", "", false, "");
+        public static final Chart UNKNOWN = new Chart("", "", false, "", "");
 
         public static Chart of(ComponentVersionSpec version) {
             ResourceAccess chart = version.resources().get(version.entrypoint().resourceName());
@@ -33,7 +34,9 @@ public record ReleaseContent(
         }
 
         public static Chart of(String repository, String tag, boolean isInsecure, @Nullable HelmChart helm) {
-            return new Chart(repository, tag, isInsecure, helm == null ? "" : helm.valuesTemplate());
+            return helm == null
+                    ? new Chart(repository, tag, isInsecure, "", "")
+                    : new Chart(repository, tag, isInsecure, helm.name(), helm.valuesTemplate());
         }
     }
 

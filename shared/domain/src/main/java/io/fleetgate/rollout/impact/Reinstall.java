@@ -1,5 +1,8 @@
 package io.fleetgate.rollout.impact;
 
+import io.fleetgate.rollout.chart.name.RegistryAddress;
+import java.util.EnumSet;
+import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
@@ -20,6 +23,34 @@ public record Reinstall(String uniqueName, Cause cause, Set<ObjectKey> targets) 
         Cause(String text) {
             this.text = text;
         }
+    }
+
+    /** Why Flux cannot upgrade one content to the next in place; empty if it can. */
+    static Set<Cause> causes(ReleaseContent old, ReleaseContent next) {
+        Set<Cause> causes = EnumSet.noneOf(Cause.class);
+        // The name of the Component is part of the name of the Helm release.
+        if (!old.component().equals(next.component())) {
+            causes.add(Cause.COMPONENT);
+        }
+        if (!old.settings().targetNamespace().equals(next.settings().targetNamespace())) {
+            causes.add(Cause.TARGET_NAMESPACE);
+        }
+        // A version without an entrypoint is never rendered, so its chart name cannot be compared.
+        String from = chartName(old.chart());
+        String to = chartName(next.chart());
+        if (!from.isEmpty() && !to.isEmpty() && !from.equals(to)) {
+            causes.add(Cause.CHART);
+        }
+        return causes;
+    }
+
+    /** The chart's {@code helm.name}, or else the last path segment of its repository. */
+    static String chartName(ReleaseContent.Chart chart) {
+        if (!chart.helmName().isEmpty()) {
+            return chart.helmName();
+        }
+        String repository = RegistryAddress.normal(chart.repository());
+        return repository.substring(repository.lastIndexOf('/') + 1);
     }
 
     /** The warning. It names no targets, releases or values, because admission does not know what the caller may read. */

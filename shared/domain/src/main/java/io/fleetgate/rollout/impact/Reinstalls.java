@@ -1,13 +1,15 @@
 package io.fleetgate.rollout.impact;
 
 import io.fleetgate.api.solar.ComponentVersionSpec;
-import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.ReleaseSpec;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.core.object.Part;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.rollout.resolution.ChangePredicate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +24,8 @@ import java.util.TreeMap;
 
 /** Finds the applications that keep their unique name on a target but cannot be upgraded in place. */
 public final class Reinstalls {
+    private static final Part TARGET_NAMESPACE = Part.of("spec.targetNamespace");
+
     private final Snapshot before;
     private final Snapshot after;
     private final Map<Replacement, Set<Reinstall.Cause>> causes = new HashMap<>();
@@ -67,7 +71,9 @@ public final class Reinstalls {
         if (object.spec() instanceof ReleaseSpec release) {
             return release.targetNamespace();
         }
-        return object.spec() instanceof ComponentVersionSpec version ? ReleaseIdentity.chart(version) : "";
+        return object.spec() instanceof ComponentVersionSpec version
+                ? Reinstall.chartName(ReleaseContent.Chart.of(version))
+                : "";
     }
 
     private void add(Transition transition) {
@@ -78,7 +84,7 @@ public final class Reinstalls {
         for (Candidate next : transition.after().resolution().accepted()) {
             Candidate replaced = previous.get(next.uniqueName());
             if (replaced != null) {
-                for (Reinstall.Cause cause : causes(transition, new Replacement(replaced.release(), next.release()))) {
+                for (Reinstall.Cause cause : causes(transition, replaced, next)) {
                     targets.computeIfAbsent(next.uniqueName(), _ -> new EnumMap<>(Reinstall.Cause.class))
                             .computeIfAbsent(cause, _ -> new HashSet<>())
                             .add(transition.target());
@@ -88,17 +94,20 @@ public final class Reinstalls {
     }
 
     /** A paused target runs the chart of its task, whatever has become of the Release. */
-    private Set<Reinstall.Cause> causes(Transition transition, Replacement replacement) {
+    private Set<Reinstall.Cause> causes(Transition transition, Candidate old, Candidate next) {
         if (transition.paused().isEmpty()) {
-            return causes.computeIfAbsent(replacement, this::compare);
+            return causes.computeIfAbsent(
+                    new Replacement(old.release(), next.release()),
+                    _ -> Reinstall.causes(readable(before, old), readable(after, next)));
         }
-        ReleaseRendering running = transition.paused().get().charts().get(replacement.from());
-        return running == null
-                ? Set.of()
-                : ReleaseIdentity.of(running).differences(ReleaseIdentity.of(after, replacement.to()));
+        return transition.paused().get().charts().containsKey(old.release())
+                ? Reinstall.causes(old.content(), readable(after, next))
+                : Set.of();
     }
 
-    private Set<Reinstall.Cause> compare(Replacement replacement) {
-        return ReleaseIdentity.of(before, replacement.from()).differences(ReleaseIdentity.of(after, replacement.to()));
+    /** Throws if the target namespace is malformed, because it must not count as empty. */
+    private static ReleaseContent readable(Snapshot snapshot, Candidate candidate) {
+        var _ = snapshot.requiring(TARGET_NAMESPACE).find(SolarKinds.RELEASE, candidate.release());
+        return candidate.content();
     }
 }
