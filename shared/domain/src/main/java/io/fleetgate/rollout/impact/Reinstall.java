@@ -1,13 +1,13 @@
 package io.fleetgate.rollout.impact;
 
-import io.fleetgate.rollout.chart.name.RegistryAddress;
-import java.util.EnumSet;
-import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.text.Count;
 import io.fleetgate.core.text.PrintableText;
+import io.fleetgate.rollout.chart.name.RegistryAddress;
+import io.fleetgate.rollout.content.ReleaseContent;
+import java.util.EnumSet;
 import java.util.Set;
 
 /** The targets on which the application of one unique name is uninstalled and installed again, for one cause. */

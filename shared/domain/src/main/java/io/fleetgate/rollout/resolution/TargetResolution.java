@@ -58,8 +58,8 @@ public record TargetResolution(ObjectKey target, List<Candidate> accepted, List<
         }
         String runnerUp = "Release " + next.get().release();
         return next.get().reason() == RejectionReason.TIE_BROKEN_BY_NAME
-                ? runnerUp + " also has priority " + winner.priority() + "; the binding name "
-                        + winner.binding() + " sorts first"
+                ? runnerUp + " also has priority " + winner.priority() + "; the binding name " + winner.binding()
+                        + " sorts first"
                 : "priority " + winner.priority() + " is the highest, above "
                         + next.get().candidate().orElseThrow().priority() + " of " + runnerUp;
     }

@@ -183,8 +183,7 @@ class AppliedDocumentsTest {
 
         assertThat(common.outcome()).isEqualTo(Plan.Outcome.CHANGED);
         assertThat(after(common, "/spec/ports/0")).isEqualTo(json("{port: 80, protocol: TCP, targetPort: 80}"));
-        assertThat(allocated.problems().getFirst().problem().fix())
-                .contains("does not apply every Kubernetes default");
+        assertThat(allocated.problems().getFirst().problem().fix()).contains("does not apply every Kubernetes default");
     }
 
     private static String managers(String manager, String operation) {

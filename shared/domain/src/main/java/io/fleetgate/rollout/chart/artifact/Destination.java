@@ -29,9 +29,8 @@ public record Destination(FleetObject<TargetSpec> target, FleetObject<RegistrySp
             return Optional.of("Registry " + registry.key() + " has no hostname to push to");
         }
         return RegistryAddress.holdsLogin(hostname)
-                ? Optional.of(
-                        "spec.hostname of Registry " + registry.key()
-                                + " contains a user name or a password; move them to the Secret in spec.solarSecretRef")
+                ? Optional.of("spec.hostname of Registry " + registry.key()
+                        + " contains a user name or a password; move them to the Secret in spec.solarSecretRef")
                 : Optional.empty();
     }
 }

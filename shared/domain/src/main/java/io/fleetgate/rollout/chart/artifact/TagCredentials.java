@@ -80,7 +80,8 @@ public sealed interface TagCredentials {
                 .<TagCredentials>map(Anonymous::new)
                 .orElseGet(() -> new Refused(
                         Reason.HOST_UNKNOWN,
-                        "the chart names no Registry, and no Registry in namespace " + artifact.namespace() + " has the hostname "
+                        "the chart names no Registry, and no Registry in namespace " + artifact.namespace()
+                                + " has the hostname "
                                 + RegistryAddress.shown(artifact.spec().baseURL())));
     }
 
