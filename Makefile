@@ -145,7 +145,7 @@ UNCHECKED_SCRIPTS := deploy/image/build deploy/launcher/fleetgate* deploy/render
 
 lint: jdk ## Check Java code with Spotless, Error Prone and NullAway, and scripts with ShellCheck
 	$(MVN) -q spotless:check
-	$(MVN) -q -Plint test-compile
+	$(MVN) -Plint test-compile
 	git grep -lE '^#!.*\b(ba)?sh$$' -- ':!*.md' ':!*.java' $(UNCHECKED_SCRIPTS:%=':!%') \
 	  | xargs "$$(test/e2e/debian/unpack shellcheck usr/bin/shellcheck)/shellcheck"
 
