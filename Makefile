@@ -53,7 +53,7 @@ fuzz: jdk ## Fuzz templates, YAML and value escaping for SECONDS each
 e2e: ORDER = name
 e2e: e2e-tools $(IMAGE) ## Against a real kube-apiserver; ONLY=CLASS runs one class, TESTS=sample those of CI, ORDER=reverse reverses them (needs Go)
 	$(MVN) verify $(WRITE_CLASSPATH) -Pe2e -pl test/e2e -am -DskipUnitTests -Dfleetgate.e2e.order=$(ORDER) \
-	  $(if $(filter sample,$(TESTS)),'-De2e.suites=**/run/Sample?*') \
+	  $(if $(filter sample,$(TESTS)),'-De2e.suites=**/run/Sample?*' $(if $(ONLY),-DexcludedGroups=not-in-sample)) \
 	  $(if $(ONLY),-Dit.test=$(ONLY) -Dtest.forks=1 -Dfailsafe.failIfNoSpecifiedTests=false)
 
 # A test builds what it misses, but two JVMs must not do that at the same time.

@@ -26,6 +26,7 @@ class CiScriptTest {
             }
             fail() { report "$1" "$2" '<failure message="no"/>'; }
             echo "make $*"
+            case "$*" in test*) report cli GoodTest;; e2e*) report e2e GoodE2E;; esac
             """;
 
     @TempDir
@@ -46,6 +47,14 @@ class CiScriptTest {
                         "e2e passed",
                         "plan-accuracy passed",
                         "total passed");
+    }
+
+    @Test
+    void aStageThatRanNoTestFails() throws IOException, InterruptedException {
+        Completed run = run("test*) rm -r cli/target;; e2e*) rm -r e2e/target;;", "sample");
+
+        assertThat(run.exitCode()).isOne();
+        assertThat(table(run.stdout())).contains("no *Test class ran", "no *E2E class ran");
     }
 
     @Test
