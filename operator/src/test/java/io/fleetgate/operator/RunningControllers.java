@@ -45,7 +45,7 @@ import java.util.stream.Collectors;
  * created with {@link #byElection}.
  */
 public final class RunningControllers implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration STALE_AFTER = Duration.ofMinutes(1);
     private static final long POLL_NANOS = 1_000_000;
     private static final LightHttp HTTP = new LightHttp();

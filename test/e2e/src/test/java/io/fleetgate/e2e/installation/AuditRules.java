@@ -22,7 +22,7 @@ public final class AuditRules {
 
     private AuditRules() {}
 
-    /** @param entries the requests of all users, because the deletion order depends on them too */
+    /** Checks the rules. Pass the requests of all users, because the deletion order depends on them too. */
     public static void assertKept(List<AuditEntry> entries) {
         List<AuditEntry> ofWebhook = of(WEBHOOK, entries);
         assertThat(ofWebhook.stream().map(AuditEntry::verb).distinct())

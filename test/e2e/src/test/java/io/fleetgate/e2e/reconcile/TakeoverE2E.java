@@ -57,7 +57,7 @@ class TakeoverE2E {
 
         assertThat(replicas.pauses()).hasSize(1);
         var failover = replicas.handovers().getFirst();
-        assertThat(failover.gap()).isGreaterThanOrEqualTo(Replicas.LEASE_DURATION);
+        assertThat(failover.gap()).isBetween(Replicas.LEASE_DURATION, Replicas.LEASE_DURATION.multipliedBy(3));
         assertThat(failover.leaseReads()).isBetween(1L, 2 * Replicas.READS_UNTIL_EXPIRY);
         everythingIsBoundOnceAndAccepted();
 
@@ -67,6 +67,7 @@ class TakeoverE2E {
         replicas.awaitReconciled();
 
         assertThat(replicas.handovers()).hasSize(2);
+        assertThat(replicas.handovers().getLast().gap()).isLessThan(Replicas.LEASE_DURATION);
         assertThat(replicas.handovers().getLast().leaseReads())
                 .as("a released Lease need not expire")
                 .isLessThan(Replicas.READS_UNTIL_EXPIRY / 4);
