@@ -61,9 +61,7 @@ public record ReleaseSettings(JsonNode values, String targetNamespace) {
         for (RecordComponent field : FIELDS) {
             Object from = get(field);
             Object to = next.get(field);
-            if (!(from instanceof JsonNode a && to instanceof JsonNode b
-                    ? CanonicalJson.areEqual(a, b)
-                    : Objects.equals(from, to))) {
+            if (!areEqual(from, to)) {
                 differences.add(new Difference(field.getName(), from, to));
             }
         }
@@ -85,6 +83,13 @@ public record ReleaseSettings(JsonNode values, String targetNamespace) {
             hash = 31 * hash + (field.getType() == JsonNode.class ? 0 : Objects.hashCode(get(field)));
         }
         return hash;
+    }
+
+    private static boolean areEqual(@Nullable Object one, @Nullable Object other) {
+        if (one instanceof JsonNode a && other instanceof JsonNode b) {
+            return CanonicalJson.areEqual(a, b);
+        }
+        return Objects.equals(one, other);
     }
 
     private @Nullable Object get(RecordComponent field) {

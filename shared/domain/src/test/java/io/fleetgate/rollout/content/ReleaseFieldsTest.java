@@ -2,6 +2,8 @@ package io.fleetgate.rollout.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.api.solar.ReleaseRendering;
 import io.fleetgate.api.solar.ReleaseSpec;
@@ -18,12 +20,16 @@ import io.fleetgate.fixture.Changed;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.SettlingFleet;
 import io.fleetgate.fixture.Yaml;
+import io.fleetgate.rollout.change.Aspect;
 import io.fleetgate.rollout.change.TargetChange;
 import io.fleetgate.rollout.chart.ContentTag;
 import io.fleetgate.rollout.chart.helm.ChartNaming;
 import io.fleetgate.rollout.chart.helm.HelmCharts;
 import io.fleetgate.rollout.chart.helm.InvalidChartException;
 import io.fleetgate.rollout.chart.task.TaskType;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -115,6 +121,18 @@ class ReleaseFieldsTest {
                         .anyMatch(List.of(Reason.TARGETS_SWITCH, Reason.TARGETS_LOSE)::contains))
                 .as("%s", warnings)
                 .isEqualTo(edit.effect() != Effect.NONE);
+    }
+
+    @Test
+    void thePlanSchemaListsEverythingThatCanChange() throws IOException {
+        JsonNode schema = new JsonMapper().readTree(new File("../../docs/schemas/plan.schema.json"));
+
+        assertThat(schema.findValue("changed").at("/items/enum").valueStream().map(JsonNode::asText))
+                .containsExactlyElementsOf(Stream.concat(
+                                Stream.of(Aspect.values()).map(Aspect::wireName),
+                                Stream.of(ReleaseSettings.class.getRecordComponents())
+                                        .map(RecordComponent::getName))
+                        .toList());
     }
 
     /** Release 0.2.0 computed these tags. A different one would push the chart again. */
