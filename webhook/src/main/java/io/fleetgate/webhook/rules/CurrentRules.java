@@ -39,7 +39,7 @@ class CurrentRules implements RuleSource {
      */
     CurrentRules(String origin) {
         this.origin = origin;
-        this.state = new State.Unknown(List.of(sentence("not read yet")));
+        this.state = new State.Unknown(List.of(sentence("the rules are not loaded yet")));
     }
 
     @Override

@@ -108,7 +108,7 @@ final class Exchange implements Deadlines.Watched {
         if (!isClaimed) {
             isClaimed = true;
             ProblemDocument problem =
-                    ErrorCode.DEADLINE_EXCEEDED.problem("the decision was not finished in time; failurePolicy decides");
+                    ErrorCode.DEADLINE_EXCEEDED.problem("the request timed out; failurePolicy decides");
             lateResponse = CompletableFuture.runAsync(
                     () -> ErrorResponse.answerAndClose(context, failed(problem)),
                     Thread.ofPlatform().daemon().name("late-response")::start);

@@ -14,10 +14,10 @@ class CurrentRulesTest {
 
     @Test
     void rulesThatWereNotReadDecideNothing() {
-        assertThat(rules.missing()).containsExactly("here: not read yet");
+        assertThat(rules.missing()).containsExactly("here: the rules are not loaded yet");
         assertThatThrownBy(rules::current)
                 .isInstanceOf(UndecidableException.class)
-                .hasMessage("here: not read yet");
+                .hasMessage("here: the rules are not loaded yet");
     }
 
     @Test
