@@ -43,6 +43,10 @@ spec:
               baseURL:
                 description: Host of the registry that stores the chart. Required.
                 type: string
+              chartType:
+                description: 'Type of the RenderTask that pushed the chart: release
+                  or bootstrap.'
+                type: string
               plainHTTP:
                 description: 'Legacy alternative to registryRef: connect over plain
                   HTTP instead of HTTPS.'

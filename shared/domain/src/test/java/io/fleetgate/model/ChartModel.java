@@ -143,6 +143,7 @@ final class ChartModel {
             spec.set(field, Json.at(chart.task(), "/spec/" + field));
         }
         spec.put("renderTaskRef", Json.name(chart.task()));
+        spec.put("chartType", Json.text(chart.task(), "/spec/type"));
         refer(artifact, registries.get(chart.target()));
         draft.put(artifact);
     }

@@ -34,7 +34,34 @@ public record RenderArtifactSpec(
         String registryFlavor,
 
         @JsonPropertyDescription("Legacy alternative to registryRef: connect over plain HTTP instead of HTTPS.")
-        boolean plainHTTP) {
+        boolean plainHTTP,
+
+        @JsonPropertyDescription("Type of the RenderTask that pushed the chart: release or bootstrap.")
+        String chartType) {
+
+    /** An artifact that does not state the type of its chart. */
+    public RenderArtifactSpec(
+            String baseURL,
+            String repository,
+            String tag,
+            String renderTaskRef,
+            ObjectReference registryRef,
+            LocalReference pushSecretRef,
+            String pushSecretNamespace,
+            String registryFlavor,
+            boolean plainHTTP) {
+        this(
+                baseURL,
+                repository,
+                tag,
+                renderTaskRef,
+                registryRef,
+                pushSecretRef,
+                pushSecretNamespace,
+                registryFlavor,
+                plainHTTP,
+                "");
+    }
 
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     static RenderArtifactSpec of(JsonNode json) {
@@ -51,6 +78,7 @@ public record RenderArtifactSpec(
                 LocalReference.read(fields.object("pushSecretRef")),
                 fields.string("pushSecretNamespace"),
                 fields.string("registryFlavor"),
-                fields.bool("plainHTTP"));
+                fields.bool("plainHTTP"),
+                fields.string("chartType"));
     }
 }

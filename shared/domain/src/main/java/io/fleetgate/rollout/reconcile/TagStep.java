@@ -30,17 +30,14 @@ public sealed interface TagStep extends Step {
         return ObjectId.of(object());
     }
 
-    /**
-     * Whether the chart is a bootstrap, according to {@code spec.type} of its tasks. An artifact has no such field, so the name of its
-     * repository decides once the tasks are deleted.
-     */
+    /** An artifact that was stored by release 0.2.0 or earlier has no {@code chartType}, so its repository decides. */
     default boolean isOfBootstrap() {
-        return pushers().isEmpty()
-                ? RenderNames.bootstrapTarget(
-                                object().namespace(), object().spec().repository())
+        RenderArtifactSpec chart = object().spec();
+        return chart.chartType().isEmpty()
+                ? RenderNames.bootstrapTarget(object().namespace(), chart.repository())
                         .filter(target -> !target.name().contains("/"))
                         .isPresent()
-                : pushers().stream().anyMatch(task -> TaskType.isBootstrap(task.spec()));
+                : chart.chartType().equals(TaskType.BOOTSTRAP);
     }
 
     /**

@@ -39,6 +39,7 @@ class RenderClaimsTest {
                   repository: ns/ns/release-r
                   tag: v0.0.1-aa03cd1d
                   renderTaskRef: %s
+                  chartType: release
                   registryRef: {name: deploy}
                 """.formatted(name(artifact), task)).document());
         assertThat(binding)

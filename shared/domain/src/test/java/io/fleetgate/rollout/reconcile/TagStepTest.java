@@ -2,9 +2,7 @@ package io.fleetgate.rollout.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.SolarKinds;
-import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.fixture.Fleet;
 import io.fleetgate.fixture.Yaml;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
@@ -16,12 +14,9 @@ class TagStepTest {
 
     @ParameterizedTest
     @CsvSource({"bootstrap, true", "release, false"})
-    void theTypeOfAStoredTaskDecidesWhetherTheChartIsABootstrap(String type, boolean isBootstrap) {
-        var task = SolarKinds.RENDER_TASK.cast(Fleet.object(Yaml.object("RenderTask", "fleet/t", "", "type: " + type)));
-
-        assertThat(step("fleet/bootstrap-berlin", List.of(task)).isOfBootstrap())
-                .isEqualTo(isBootstrap);
-        assertThat(step("charts/web", List.of(task)).isOfBootstrap()).isEqualTo(isBootstrap);
+    void theChartTypeDecidesWhetherTheChartIsABootstrap(String type, boolean isBootstrap) {
+        assertThat(step("fleet/bootstrap-berlin", type).isOfBootstrap()).isEqualTo(isBootstrap);
+        assertThat(step("charts/web", type).isOfBootstrap()).isEqualTo(isBootstrap);
     }
 
     @ParameterizedTest
@@ -31,17 +26,18 @@ class TagStepTest {
         "fleet/fleet/release-web, false",
         "fleet/bootstrap-apps/release-web, false"
     })
-    void withoutATaskTheRepositoryDecides(String repository, boolean isBootstrap) {
-        assertThat(step(repository, List.of()).isOfBootstrap()).isEqualTo(isBootstrap);
+    void withoutAChartTypeTheRepositoryDecides(String repository, boolean isBootstrap) {
+        assertThat(step(repository, "null").isOfBootstrap()).isEqualTo(isBootstrap);
     }
 
-    private static TagStep step(String repository, List<FleetObject<RenderTaskSpec>> tasks) {
-        var artifact = Fleet.object(Yaml.object("RenderArtifact", "fleet/a", "", "repository: " + repository));
+    private static TagStep step(String repository, String type) {
+        var artifact = Fleet.object(
+                Yaml.object("RenderArtifact", "fleet/a", "", "repository: " + repository + ", chartType: " + type));
         var registry = Fleet.object(Yaml.object("Registry", "fleet/main", "", ""));
         return new TagStep.DeleteTag(
                 SolarKinds.RENDER_ARTIFACT.cast(artifact),
                 new TagCredentials.Anonymous(SolarKinds.REGISTRY.cast(registry)),
                 List.of(),
-                tasks);
+                List.of());
     }
 }

@@ -104,6 +104,7 @@ public final class RenderClaims {
                 new LocalReference(""),
                 "",
                 "",
-                false);
+                false,
+                pushed.type());
     }
 }
