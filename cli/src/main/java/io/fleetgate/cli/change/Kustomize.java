@@ -41,9 +41,8 @@ record Kustomize(Workspace workspace) {
                 : new InputFile.Failed(
                         name,
                         1,
-                        Problem.error(
+                        Problem.invalid(
                                 "",
-                                Reason.INVALID,
                                 "kustomize failed with exit code " + result.exitCode(),
                                 "run `kubectl kustomize " + original + "` to see why"));
     }

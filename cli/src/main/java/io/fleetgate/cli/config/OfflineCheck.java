@@ -87,8 +87,7 @@ public record OfflineCheck(ScopePolicy policy, RunDeadline deadline, OfflineProx
             return new OfflineRendering.NotDecided("timed out; raise --timeout");
         }
         return why.isForUnknownObjects()
-                ? new OfflineRendering.NotRendered(Problem.warning(
-                        "spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage(), ""))
+                ? new OfflineRendering.NotRendered(RenderProblems.notRendered(why))
                 : new OfflineRendering.NotDecided(String.valueOf(why.getMessage()));
     }
 

@@ -89,9 +89,8 @@ public final class Admission {
             return ALLOWED;
         }
         if (request.operation() == Operation.CREATE && CanaryObject.isLease(request.groupKind(), request.name())) {
-            return Verdict.of(List.of(Problem.error(
+            return Verdict.of(List.of(Problem.invalid(
                     "metadata.name",
-                    Reason.INVALID,
                     "is reserved for Fleetgate's canary request",
                     "use another name")));
         }

@@ -142,6 +142,6 @@ final class ConfigWatcher {
     }
 
     private static ValidationEligibility unfit(String why) {
-        return new ValidationEligibility.Ineligible(List.of(Problem.error("", Reason.INVALID, why, "")));
+        return new ValidationEligibility.Ineligible(List.of(Problem.invalid("", why, "")));
     }
 }

@@ -128,6 +128,6 @@ public final class InputReader {
     }
 
     private void fail(String name, String cause, String fix) {
-        files.add(new InputFile.Failed(name, 1, Problem.error("", Reason.INVALID, "cannot be read: " + cause, fix)));
+        files.add(new InputFile.Failed(name, 1, Problem.invalid("", "cannot be read: " + cause, fix)));
     }
 }

@@ -19,6 +19,11 @@ public record Problem(
         return new Problem(Severity.ERROR, path, reason, message, fix, "", "");
     }
 
+    /** An error for a value that is not allowed. */
+    public static Problem invalid(String path, String message, String fix) {
+        return error(path, Reason.INVALID, message, fix);
+    }
+
     public static Problem warning(String path, Reason reason, String message, String fix) {
         return new Problem(Severity.WARNING, path, reason, message, fix, "", "");
     }

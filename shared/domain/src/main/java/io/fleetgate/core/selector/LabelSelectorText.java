@@ -36,9 +36,8 @@ public final class LabelSelectorText {
                 requirement(part)
                         .ifPresentOrElse(
                                 requirements::add,
-                                () -> problems.add(Problem.error(
+                                () -> problems.add(Problem.invalid(
                                         path,
-                                        Reason.INVALID,
                                         PrintableText.quoted(part) + " is not a valid label selector requirement",
                                         "write key=value, key!=value, key in (a,b), key notin (a,b), key or !key")));
             }

@@ -80,6 +80,6 @@ public final class SelectorParser {
     }
 
     private void invalid(String path, String message, String fix) {
-        problems.add(Problem.error(path, Reason.INVALID, message, fix));
+        problems.add(Problem.invalid(path, message, fix));
     }
 }

@@ -38,9 +38,8 @@ final class DataValidation {
             object.path(field).forEachEntry((key, value) -> {
                 sizes.put(key, field.equals(layout.encoded()) ? decodedBytes(value) : bytes(value));
                 if (!KEY.matcher(key).matches()) {
-                    problems.add(Problem.error(
+                    problems.add(Problem.invalid(
                             FieldName.below(field, key),
-                            Reason.INVALID,
                             "is not a valid key of a " + kind.kind(),
                             "use 1 to 253 letters, digits, '-', '_' or '.'"));
                 }

@@ -170,6 +170,6 @@ public final class MetadataValidation {
     }
 
     private void invalid(String path, String value, String what, String fix) {
-        problems.add(Problem.error(path, Reason.INVALID, PrintableText.quoted(value) + " is not a valid " + what, fix));
+        problems.add(Problem.invalid(path, PrintableText.quoted(value) + " is not a valid " + what, fix));
     }
 }

@@ -75,9 +75,8 @@ public final class ObjectNames {
     }
 
     private static Optional<Problem> invalid(String path, String name, String rule) {
-        return Optional.of(Problem.error(
+        return Optional.of(Problem.invalid(
                 path,
-                Reason.INVALID,
                 PrintableText.quoted(name) + " is not a valid name",
                 "use 1 to " + rule + ", beginning and ending with a letter or digit"));
     }

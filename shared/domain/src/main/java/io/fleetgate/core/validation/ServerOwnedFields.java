@@ -58,6 +58,6 @@ public final class ServerOwnedFields {
     }
 
     private static Problem setBy(String writer, String path, String fix) {
-        return Problem.error(path, Reason.INVALID, "is set by " + writer, fix);
+        return Problem.invalid(path, "is set by " + writer, fix);
     }
 }

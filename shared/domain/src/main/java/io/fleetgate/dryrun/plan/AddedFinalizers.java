@@ -25,9 +25,8 @@ final class AddedFinalizers {
     }
 
     private static Problem refused(String finalizer) {
-        return Problem.error(
+        return Problem.invalid(
                 "metadata.finalizers",
-                Reason.INVALID,
                 PrintableText.quoted(finalizer) + " cannot be added to an object that is being deleted",
                 "remove the new finalizer from the document");
     }

@@ -55,9 +55,8 @@ final class MissingNamespaces {
         return switch (lookup) {
             case Lookup.Found(ObjectNode object) ->
                 object.path("metadata").hasNonNull("deletionTimestamp")
-                        ? Optional.of(Problem.error(
+                        ? Optional.of(Problem.invalid(
                                 "metadata.namespace",
-                                Reason.INVALID,
                                 subject + " is being deleted and accepts no new objects",
                                 "use another namespace, or create it again after the deletion has finished"))
                         : Optional.empty();

@@ -166,9 +166,8 @@ final class Proposals {
             default ->
                 reject(
                         document,
-                        Problem.error(
+                        Problem.invalid(
                                 OPERATION_PATH,
-                                Reason.INVALID,
                                 "must be delete or prune",
                                 "use one of these values, or remove the annotation"));
         }
@@ -226,9 +225,8 @@ final class Proposals {
         return SolarKinds.ALL.contains(object.kind())
                 ? overlongNames(object.document())
                         .findFirst()
-                        .map(field -> Problem.error(
+                        .map(field -> Problem.invalid(
                                 "",
-                                Reason.INVALID,
                                 PrintableText.quoted(field) + " has more than " + LONGEST_NAME + " characters",
                                 "shorten the name"))
                 : Optional.empty();

@@ -20,11 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class FieldRules {
     private FieldRules() {}
 
-    static void required(String value, String path, Consumer<Problem> problems) {
-        if (value.isEmpty()) {
-            problems.accept(Problem.error(path, Reason.REQUIRED, "must be set", "give it a value"));
-        }
-    }
 
     static void validSelector(@Nullable LabelSelector selector, String path, Consumer<Problem> problems) {
         if (selector != null && SelectorParser.parse(selector, path) instanceof ParsedSelector.Invalid(var found)) {

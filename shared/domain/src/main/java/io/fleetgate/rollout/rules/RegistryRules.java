@@ -58,9 +58,8 @@ final class RegistryRules {
     /** The message omits the value because it may contain a password. */
     private static void hostname(FleetObject<RegistrySpec> registry, Consumer<Problem> problems) {
         if (RegistryAddress.holdsLogin(registry.spec().hostname())) {
-            problems.accept(Problem.error(
+            problems.accept(Problem.invalid(
                     "spec.hostname",
-                    Reason.INVALID,
                     "contains a user name or a password, which any reader of the Registry can see; no chart is pushed to it",
                     "remove the credentials, and put them into the Secret that spec.solarSecretRef names"));
         }
@@ -73,9 +72,8 @@ final class RegistryRules {
         }
         Optional<Duration> interval = GoDuration.parse(written);
         if (interval.isEmpty() || !interval.get().isPositive()) {
-            problems.accept(Problem.error(
+            problems.accept(Problem.invalid(
                     "spec.scanInterval",
-                    Reason.INVALID,
                     PrintableText.quoted(written) + " is not a duration greater than zero",
                     "write one such as 30s, 5m or 1h30m"));
         }

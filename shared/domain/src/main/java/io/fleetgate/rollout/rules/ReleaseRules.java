@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
@@ -49,7 +50,7 @@ final class ReleaseRules {
     }
 
     private static void componentVersion(FleetObject<ReleaseSpec> release, Consumer<Problem> problems) {
-        FieldRules.required(release.spec().componentVersionRef().name(), "spec.componentVersionRef.name", problems);
+        FieldProblems.requireSet(release.spec().componentVersionRef().name(), "spec.componentVersionRef.name", problems);
     }
 
     private static void antiAffinity(FleetObject<ReleaseSpec> release, Consumer<Problem> problems) {
@@ -59,9 +60,8 @@ final class ReleaseRules {
     private static void createdName(FleetObject<ReleaseSpec> release, Consumer<Problem> problems) {
         String uniqueName = release.spec().uniqueName();
         if (!uniqueName.isEmpty() && !DnsLabel.isValid(uniqueName)) {
-            problems.accept(Problem.error(
+            problems.accept(Problem.invalid(
                     UNIQUE_NAME,
-                    Reason.INVALID,
                     PrintableText.quoted(uniqueName) + " is not a valid name for objects on targets",
                     USE_A_LABEL));
         }

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.RenderBindingSpec;
@@ -89,17 +90,17 @@ final class RenderRules {
 
     private static void completeArtifact(FleetObject<RenderArtifactSpec> artifact, Consumer<Problem> problems) {
         RenderArtifactSpec spec = artifact.spec();
-        FieldRules.required(spec.baseURL(), "spec.baseURL", problems);
-        FieldRules.required(spec.repository(), "spec.repository", problems);
-        FieldRules.required(spec.tag(), "spec.tag", problems);
-        FieldRules.required(spec.renderTaskRef(), "spec.renderTaskRef", problems);
+        FieldProblems.requireSet(spec.baseURL(), "spec.baseURL", problems);
+        FieldProblems.requireSet(spec.repository(), "spec.repository", problems);
+        FieldProblems.requireSet(spec.tag(), "spec.tag", problems);
+        FieldProblems.requireSet(spec.renderTaskRef(), "spec.renderTaskRef", problems);
     }
 
     private static void completeBinding(FleetObject<RenderBindingSpec> binding, Consumer<Problem> problems) {
         RenderBindingSpec spec = binding.spec();
-        FieldRules.required(spec.renderArtifactRef().name(), "spec.renderArtifactRef.name", problems);
-        FieldRules.required(spec.ownerKind(), "spec.ownerKind", problems);
-        FieldRules.required(spec.ownerName(), "spec.ownerName", problems);
-        FieldRules.required(spec.ownerNamespace(), "spec.ownerNamespace", problems);
+        FieldProblems.requireSet(spec.renderArtifactRef().name(), "spec.renderArtifactRef.name", problems);
+        FieldProblems.requireSet(spec.ownerKind(), "spec.ownerKind", problems);
+        FieldProblems.requireSet(spec.ownerName(), "spec.ownerName", problems);
+        FieldProblems.requireSet(spec.ownerNamespace(), "spec.ownerNamespace", problems);
     }
 }

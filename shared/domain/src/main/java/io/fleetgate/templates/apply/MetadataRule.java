@@ -73,7 +73,7 @@ public final class MetadataRule {
     private static Optional<Problem> format(JsonNode value, String path, Predicate<String> isValid, String wanted) {
         return isValid.test(value.asText(""))
                 ? Optional.empty()
-                : Optional.of(Problem.error(path, Reason.INVALID, "is not a valid value", "write " + wanted));
+                : Optional.of(Problem.invalid(path, "is not a valid value", "write " + wanted));
     }
 
     private static Optional<Problem> type(JsonNode metadata, String field, Predicate<JsonNode> isValid, String wanted) {
@@ -87,9 +87,8 @@ public final class MetadataRule {
         String value = ApplyMetadata.annotation(rendered, annotation);
         return value.isEmpty() || words.contains(value)
                 ? Optional.empty()
-                : Optional.of(Problem.error(
+                : Optional.of(Problem.invalid(
                         FieldName.below("metadata.annotations", annotation),
-                        Reason.INVALID,
                         "must be one of " + String.join(", ", words),
                         "correct or remove the annotation"));
     }

@@ -75,9 +75,8 @@ final class TemplateSources {
         return switch (PostProcessors.of(written)) {
             case PostProcessors.Made.Ready(PostProcessors processors) -> processors;
             case PostProcessors.Made.Refused(int index, String message) -> {
-                problems.add(Problem.error(
+                problems.add(Problem.invalid(
                         path + ".postProcessing[" + index + "]",
-                        Reason.INVALID,
                         message,
                         "write type regex_replace with params pattern and replace"));
                 yield PostProcessors.NONE;

@@ -1,5 +1,6 @@
 package io.fleetgate.templates.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.Assertion;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
@@ -27,7 +28,7 @@ final class AssertionStructure {
     static void check(Assertion assertion, String path, Consumer<Problem> problems) {
         FieldProblems.requireOneOf(assertion.type(), TYPES, path + ".type", problems);
         if (!TARGET.matcher(assertion.target()).matches()) {
-            problems.accept(FieldProblems.invalid(
+            problems.accept(Problem.invalid(
                     path + ".target",
                     "is not a valid target",
                     "write haproxy.cfg, map:NAME, file:NAME, cert:NAME, crt-list:NAME, k8s:NAME or rendering_error"));
@@ -38,7 +39,7 @@ final class AssertionStructure {
             case "match_count" -> {
                 FieldProblems.requireSet(assertion.pattern(), path + ".pattern", problems);
                 if (!WHOLE_NUMBER.matcher(assertion.expected()).matches()) {
-                    problems.accept(FieldProblems.invalid(
+                    problems.accept(Problem.invalid(
                             path + ".expected", "is not a valid match count", "write a whole number in quotes"));
                 }
             }

@@ -1,5 +1,6 @@
 package io.fleetgate.templates.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.ControllerSettings;
 import io.fleetgate.api.haptic.DataplaneSettings;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
@@ -47,7 +48,7 @@ final class ProxySettings {
     private void podLabels(HAProxyTemplateConfigSpec spec) {
         spec.podSelector().matchLabels().forEach((key, value) -> {
             if (value.isEmpty()) {
-                problems.accept(FieldProblems.invalid(
+                problems.accept(Problem.invalid(
                         FieldName.below("spec.podSelector.matchLabels", key),
                         "has an empty value",
                         "set a value, or remove the label"));
@@ -66,7 +67,7 @@ final class ProxySettings {
 
     private void longer(Optional<Duration> longer, String name, Optional<Duration> shorter, String other) {
         if (longer.isPresent() && shorter.isPresent() && longer.get().compareTo(shorter.get()) <= 0) {
-            problems.accept(FieldProblems.invalid(
+            problems.accept(Problem.invalid(
                     "spec.controller.leaderElection." + name,
                     "must be longer than " + other,
                     "increase it, or decrease " + other));
@@ -77,7 +78,7 @@ final class ProxySettings {
         String path = "spec.dataplane";
         Integer port = dataplane.port();
         if (port != null && (port < 1 || port > MAX_PORT)) {
-            problems.accept(FieldProblems.invalid(
+            problems.accept(Problem.invalid(
                     path + ".port",
                     "is " + port + ", which is not a valid port",
                     "write a number from 1 to " + MAX_PORT));
@@ -92,7 +93,7 @@ final class ProxySettings {
     private Optional<Duration> duration(String text, String path) {
         Optional<Duration> duration = GoDuration.parse(text).filter(parsed -> !parsed.isNegative());
         if (duration.isEmpty()) {
-            problems.accept(FieldProblems.invalid(
+            problems.accept(Problem.invalid(
                     path, PrintableText.quoted(text) + " is not a duration", "write it as 30s, 5m or 1h30m"));
         }
         return duration;
@@ -100,7 +101,7 @@ final class ProxySettings {
 
     private void atLeastZero(@Nullable Number number, String path) {
         if (number != null && number.longValue() < 0) {
-            problems.accept(FieldProblems.invalid(path, "is " + number, "write a number that is not negative"));
+            problems.accept(Problem.invalid(path, "is " + number, "write a number that is not negative"));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.fleetgate.templates.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.api.haptic.PostProcessor;

@@ -1,5 +1,6 @@
 package io.fleetgate.templates.rules;
 
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.api.haptic.ValidationTest;
 import io.fleetgate.core.object.FieldName;

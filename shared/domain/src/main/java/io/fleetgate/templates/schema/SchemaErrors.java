@@ -96,7 +96,7 @@ final class SchemaErrors {
     }
 
     private Problem invalid(String path, String message, Error error) {
-        return Problem.error(path, Reason.INVALID, message + got(error), "correct the value");
+        return Problem.invalid(path, message + got(error), "correct the value");
     }
 
     private static String values(Error error) {

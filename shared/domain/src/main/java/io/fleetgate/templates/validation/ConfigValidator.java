@@ -82,7 +82,7 @@ public final class ConfigValidator {
             if (!e.isForUnknownObjects()) {
                 throw e;
             }
-            return List.of(notRendered(e));
+            return List.of(RenderProblems.notRendered(e));
         }
     }
 
@@ -124,8 +124,4 @@ public final class ConfigValidator {
         return check.check(config, RenderInput.of(secrets.recorded(known.views())), Manifests.NONE);
     }
 
-    private static Problem notRendered(UndecidableException why) {
-        return Problem.warning(
-                "spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage());
-    }
 }

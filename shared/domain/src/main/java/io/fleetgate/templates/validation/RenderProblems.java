@@ -1,5 +1,6 @@
 package io.fleetgate.templates.validation;
 
+import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
@@ -80,6 +81,11 @@ public final class RenderProblems {
     public static List<Problem> unvalidated(List<Problem> warnings, SecretReads secrets) {
         return secrets.redact(
                 redaction -> warnings.stream().map(redaction::problem).toList(), List.of(NOT_VALIDATED));
+    }
+
+    /** The warning for a config that cannot be rendered, for example because its watched objects are unknown. */
+    public static Problem notRendered(UndecidableException why) {
+        return Problem.warning("spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage());
     }
 
     /** The warning for callers in the namespace of a config that was already broken. */

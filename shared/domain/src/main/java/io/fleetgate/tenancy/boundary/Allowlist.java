@@ -71,9 +71,8 @@ public record Allowlist(SortedSet<String> written, SortedSet<String> read) {
     private static Optional<Problem> refusal(SecretRef secret) {
         String quoted = PrintableText.quoted(secret.name());
         if (!DnsSubdomain.isValid(secret.name())) {
-            return Optional.of(Problem.error(
+            return Optional.of(Problem.invalid(
                     secret.path(),
-                    Reason.INVALID,
                     quoted + " is not a valid Secret name",
                     "use the name of a Secret in the same namespace"));
         }

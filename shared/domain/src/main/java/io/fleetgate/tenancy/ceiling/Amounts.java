@@ -35,16 +35,14 @@ final class Amounts {
             String where = FieldName.below(path, name);
             if (!isQualified(name)
                     && !(LabelSyntax.isKey(name) && standard.matcher(name).matches())) {
-                problems.accept(Problem.error(
+                problems.accept(Problem.invalid(
                         where,
-                        Reason.INVALID,
                         "is not a supported resource name",
                         "use a standard name such as cpu or memory, or one with a prefix such as example.com/gpu"));
             }
             if (Quantity.of(amount).isEmpty()) {
-                problems.accept(Problem.error(
+                problems.accept(Problem.invalid(
                         where,
-                        Reason.INVALID,
                         PrintableText.quoted(amount.isValueNode() ? amount.asText() : amount.toString())
                                 + " is not a quantity between 0 and 2^63",
                         "write one such as 10, 500m or 4Gi"));

@@ -74,9 +74,8 @@ public final class LimitRanges {
             case "Pod" ->
                 item.defaultLimit().isEmpty() && item.defaultRequest().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(Problem.error(
+                        : Optional.of(Problem.invalid(
                                 path,
-                                Reason.INVALID,
                                 "type Pod does not support defaults",
                                 "set them on type Container"));
             case "PersistentVolumeClaim" ->
@@ -87,9 +86,8 @@ public final class LimitRanges {
             default ->
                 Amounts.isQualified(item.type())
                         ? Optional.empty()
-                        : Optional.of(Problem.error(
+                        : Optional.of(Problem.invalid(
                                 path + ".type",
-                                Reason.INVALID,
                                 PrintableText.quoted(item.type()) + " is not a valid limit type",
                                 "use Container, Pod or PersistentVolumeClaim"));
         };
@@ -119,9 +117,8 @@ public final class LimitRanges {
                     || amount(ratio)
                             > amount(stored.path("max").path(name))
                                     / amount(stored.path("min").path(name))) {
-                problems.accept(Problem.error(
+                problems.accept(Problem.invalid(
                         FieldName.below(path + "." + RATIO, name),
-                        Reason.INVALID,
                         "is out of range",
                         "keep it between 1 and max / min"));
             }

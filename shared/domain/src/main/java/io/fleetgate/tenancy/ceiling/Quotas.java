@@ -52,9 +52,8 @@ public final class Quotas {
         quota.hard().forEach((name, amount) -> {
             if ((COUNTED.matcher(name).matches() || Amounts.isExtended(name))
                     && !Quantity.of(amount).map(Quantity::isWhole).orElse(true)) {
-                problems.accept(Problem.error(
+                problems.accept(Problem.invalid(
                         FieldName.below(HARD, name),
-                        Reason.INVALID,
                         "must be an integer because it is a count",
                         "write a whole number"));
             }
@@ -67,9 +66,8 @@ public final class Quotas {
         for (int index = 0; index < expressions.size(); index++) {
             if (!isWellFormed(expressions.get(index))) {
                 problems.accept(
-                        Problem.error(
+                        Problem.invalid(
                                 path + "[" + index + "]",
-                                Reason.INVALID,
                                 "has an invalid combination of scopeName, operator and values",
                                 "use Exists without values; PriorityClass and VolumeAttributesClass also allow DoesNotExist, and In or NotIn with values"));
             }
@@ -80,9 +78,8 @@ public final class Quotas {
         for (String scope : new TreeSet<>(scopes)) {
             Pattern limited = SCOPES.get(scope);
             if (limited == null) {
-                problems.accept(Problem.error(
+                problems.accept(Problem.invalid(
                         path,
-                        Reason.INVALID,
                         PrintableText.quoted(scope) + " is not a valid scope",
                         "use one of " + String.join(", ", SCOPES.keySet())));
             } else if (scopes.contains("Not" + scope)) {
@@ -95,9 +92,8 @@ public final class Quotas {
                 quota.hard().keySet().stream()
                         .filter(name -> !Amounts.isQualified(name)
                                 && !limited.matcher(name).matches())
-                        .forEach(name -> problems.accept(Problem.error(
+                        .forEach(name -> problems.accept(Problem.invalid(
                                 FieldName.below(HARD, name),
-                                Reason.INVALID,
                                 "cannot be limited in scope " + scope,
                                 "remove the resource or the scope")));
             }

@@ -103,9 +103,8 @@ public record Claim(FleetObject<OpenBaoTenantSpec> tenant, TenantPolicy policy) 
         String written = tenant.spec().podSecurity().mode();
         Optional<PodSecurityMode> asked = PodSecurityMode.find(written);
         if (asked.isEmpty() && !written.isEmpty()) {
-            return Optional.of(Problem.error(
+            return Optional.of(Problem.invalid(
                     path,
-                    Reason.INVALID,
                     PrintableText.quoted(written) + " is not a valid mode",
                     "use enforce or external"));
         }

@@ -1,5 +1,6 @@
 package io.fleetgate.dryrun.plan.rendered;
 
+import io.fleetgate.templates.validation.RenderProblems;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
@@ -95,7 +96,7 @@ public final class RenderedPlanner {
             if (isValidated || !(e.isForUnknownObjects() || e.isForRenderTimeout())) {
                 throw e;
             }
-            add(config.key(), notRendered(e));
+            add(config.key(), RenderProblems.notRendered(e));
         }
     }
 
@@ -109,7 +110,7 @@ public final class RenderedPlanner {
                 throw e;
             }
             if (change.after().isEmpty()) {
-                add(change.key(), notRendered(e));
+                add(change.key(), RenderProblems.notRendered(e));
             }
         }
     }
@@ -134,8 +135,4 @@ public final class RenderedPlanner {
         });
     }
 
-    private static Problem notRendered(UndecidableException why) {
-        return Problem.warning(
-                "spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage());
-    }
 }
