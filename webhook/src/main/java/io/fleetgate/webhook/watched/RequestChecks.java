@@ -19,7 +19,6 @@ record RequestChecks(
         Checks checks,
         TestReports reports,
         RenderLimiter limiter,
-        Optional<LiveCluster> cluster,
         ResourceReader reader,
         ResponseDeadline time)
         implements ConfigChecks {

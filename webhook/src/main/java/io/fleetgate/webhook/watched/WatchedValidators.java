@@ -1,5 +1,6 @@
 package io.fleetgate.webhook.watched;
 
+import java.util.List;
 import io.fleetgate.dryrun.plan.rendered.WatchedConfigs;
 import io.fleetgate.templates.scope.ScopePolicy;
 import io.fleetgate.templates.watched.ResourceReader;
@@ -59,7 +60,7 @@ public final class WatchedValidators implements AutoCloseable {
                 policy,
                 now.apis().names(),
                 now.apis(),
-                new RequestChecks(checks, reports, limiter, feed.cluster(), reader, time));
+                new RequestChecks(checks, reports, limiter, reader, time), feed.cluster(), List.of());
     }
 
     @Override

@@ -32,8 +32,7 @@ record VisibleConfigs(WatchedConfigs whole, CallerPermissions permissions) {
                 .toList();
         return whole.with(
                 visible,
-                whole.checks()
-                        .cluster()
+                whole.cluster()
                         .map(cluster -> (owner, time, planner) -> cluster.plan(
                                 owner,
                                 time,

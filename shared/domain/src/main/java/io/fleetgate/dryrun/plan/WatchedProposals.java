@@ -101,7 +101,7 @@ final class WatchedProposals {
     private List<SetPlan> applied(Snapshot base, Proposed proposed, RenderedChanges rendered, Deadline deadline) {
         Kind<?> kind = HapticKinds.TEMPLATE_CONFIG;
         Map<ObjectKey, FleetObject<?>> configs = new TreeMap<>();
-        if (watched.checks().cluster().isPresent()) {
+        if (watched.cluster().isPresent()) {
             Stream.concat(
                             rendered.plans().stream().map(RenderedPlan::config),
                             rest.stream()

@@ -231,7 +231,7 @@ final class AppliedDocuments {
     }
 
     private Optional<LiveCluster> cluster() {
-        return planner.watched().checks().cluster();
+        return planner.watched().cluster();
     }
 
     private Optional<String> manager() {

@@ -18,8 +18,6 @@ public interface ConfigChecks {
     /** The check of a config's output, bounded by the deadline. */
     ConfigCheck of(ObjectKey config, ConfigScope scope, PublishedApis apis, Deadline deadline);
 
-    /** The cluster that configs apply to. Empty when planning from files. */
-    Optional<LiveCluster> cluster();
 
     /** Reads the resources that a proposed config would watch. The caller must close it. */
     default ResourceReader reader() {

@@ -48,8 +48,4 @@ public record PlainChecks(LongSupplier nanoTime) implements ConfigChecks {
         return rendering.get();
     }
 
-    @Override
-    public Optional<LiveCluster> cluster() {
-        return Optional.empty();
-    }
 }

@@ -170,10 +170,7 @@ class FirstConfigTest {
             return PLAIN.of(config, scope, apis, deadline);
         }
 
-        @Override
-        public Optional<LiveCluster> cluster() {
-            return Optional.empty();
-        }
+        
 
         @Override
         public TestReport test(TemplateConfig config, ConfigScope scope, Deadline deadline) {

@@ -30,7 +30,7 @@ public record SetPreview(
      */
     public Optional<SetPlan> of(Optional<FleetObject<?>> stored, FleetObject<?> proposed) {
         try {
-            return watched.checks().cluster().flatMap(cluster -> plan(cluster, stored, proposed));
+            return watched.cluster().flatMap(cluster -> plan(cluster, stored, proposed));
         } catch (UndecidableException e) {
             if (e.isForTime()) {
                 throw e;

@@ -36,6 +36,7 @@ import java.util.stream.Stream;
  * @param configs the configs that take part in validation, each restricted to its scope
  * @param names the known resource names
  * @param apis the served kinds
+ * @param cluster the cluster that configs apply to; empty when planning from files
  * @param proposed the watches of proposed configs whose objects have been read
  */
 public record WatchedConfigs(
@@ -45,8 +46,7 @@ public record WatchedConfigs(
         ScopePolicy policy,
         ResourceNames names,
         PublishedApis apis,
-        ConfigChecks checks,
-        List<Watch> proposed) {
+        ConfigChecks checks, Optional<LiveCluster> cluster, List<Watch> proposed) {
 
     /** No configs and no watched objects. */
     public static final WatchedConfigs NONE = new WatchedConfigs(
@@ -63,7 +63,7 @@ public record WatchedConfigs(
         proposed = List.copyOf(proposed);
     }
 
-    /** Without proposed configs. */
+    /** Without a cluster and without proposed configs. */
     public WatchedConfigs(
             Completeness completeness,
             List<TemplateConfig> configs,
@@ -72,7 +72,7 @@ public record WatchedConfigs(
             ResourceNames names,
             PublishedApis apis,
             ConfigChecks checks) {
-        this(completeness, configs, resources, policy, names, apis, checks, List.of());
+        this(completeness, configs, resources, policy, names, apis, checks, Optional.empty(), List.of());
     }
 
     /**
@@ -94,19 +94,19 @@ public record WatchedConfigs(
         WatchedResources all = known;
         watches.removeIf(
                 watch -> watch.selectsNothing() || !(all.of(watch).completeness() instanceof Completeness.Complete));
-        return new WatchedConfigs(completeness, configs, all, policy, names, apis, checks, watches);
+        return new WatchedConfigs(completeness, configs, all, policy, names, apis, checks, cluster, watches);
     }
 
     /** Adds the resource names and kinds that the objects and CRDs of a change set define. */
     public WatchedConfigs naming(Collection<ObjectNode> objects) {
         ResourceNames more = names.with(objects);
-        return new WatchedConfigs(completeness, configs, resources, policy, more, apis.with(objects), checks, proposed);
+        return new WatchedConfigs(completeness, configs, resources, policy, more, apis.with(objects), checks, cluster, proposed);
     }
 
     /** Replaces the configs with a subset, and replaces or removes the live cluster. */
-    public WatchedConfigs with(List<TemplateConfig> some, Optional<LiveCluster> cluster) {
+    public WatchedConfigs with(List<TemplateConfig> some, Optional<LiveCluster> live) {
         return new WatchedConfigs(
-                completeness, some, resources, policy, names, apis, new ChecksOver(checks, cluster), proposed);
+                completeness, some, resources, policy, names, apis, checks, live, proposed);
     }
 
     /** All watches of a resource by stored and proposed configs. */
