@@ -1,5 +1,6 @@
 package io.fleetgate.webhook;
 
+import io.fleetgate.webhook.rules.CurrentRules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.admission.Feature;
@@ -36,8 +37,6 @@ import io.fleetgate.webhook.feed.DirectoryFeed;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.feed.FieldManagers;
 import io.fleetgate.webhook.feed.LoadWarnings;
-import io.fleetgate.webhook.rules.DefaultRules;
-import io.fleetgate.webhook.rules.RuleSource;
 import io.fleetgate.webhook.rules.RulesConfigMap;
 import io.fleetgate.webhook.rules.RulesFile;
 import io.fleetgate.webhook.watched.ClusterWatchedFeed;
@@ -55,7 +54,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The inputs of every decision: the fleet, the watched resources and the rule modes. */
-record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements AutoCloseable {
+record Sources(Feed feed, WatchedFeed watched, CurrentRules rules) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
     private static final Duration FILE_CHECK = Duration.ofSeconds(1);
@@ -63,7 +62,7 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
 
     /** Starts reading the configured sources. */
     static Sources of(WebhookConfig config) {
-        RuleSource rules = rules(config);
+        CurrentRules rules = rules(config);
         return switch (config.store()) {
             case StoreLocation.Cluster() -> {
                 ReadTimeouts reads = ReadTimeouts.within(config.staleAfter());
@@ -170,9 +169,9 @@ record Sources(Feed feed, WatchedFeed watched, RuleSource rules) implements Auto
                 policy);
     }
 
-    private static RuleSource rules(WebhookConfig config) {
+    private static CurrentRules rules(WebhookConfig config) {
         return switch (config.rules()) {
-            case RulesLocation.Defaults() -> new DefaultRules();
+            case RulesLocation.Defaults() -> CurrentRules.defaults();
             case RulesLocation.File(Path file) -> RulesFile.open(file, FILE_CHECK);
             case RulesLocation.ConfigMap(String namespace, String name) ->
                 RulesConfigMap.start(

@@ -21,7 +21,7 @@ import io.fleetgate.webhook.http.BodyReader;
 import io.fleetgate.webhook.http.Deadlines;
 import io.fleetgate.webhook.http.DisabledRoutes;
 import io.fleetgate.webhook.http.WebServer;
-import io.fleetgate.webhook.metrics.AdmissionMetrics;
+import io.fleetgate.webhook.validate.AdmissionMetrics;
 import io.fleetgate.webhook.metrics.Metrics;
 import io.fleetgate.webhook.metrics.StoreMetrics;
 import io.fleetgate.webhook.tls.Canary;
@@ -181,7 +181,7 @@ final class Webhook implements AutoCloseable {
                 bodies(),
                 deadlines,
                 () -> sources.missing().findAny().isEmpty(),
-                new AdmissionMetrics(metrics, FleetgateKinds.ALL));
+                new AdmissionMetrics(metrics.registry(), FleetgateKinds.ALL));
     }
 
     /** Each endpoint has its own budget for large bodies, so that neither can starve the other. */

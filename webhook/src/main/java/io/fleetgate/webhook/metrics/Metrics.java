@@ -76,7 +76,7 @@ public final class Metrics implements Consumer<RoutesConfig> {
         return outcome -> Objects.requireNonNull(counters.get(outcome)).increment();
     }
 
-    MeterRegistry registry() {
+    public MeterRegistry registry() {
         return registry;
     }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /** The rules last loaded from one source. A subclass polls the source on one thread; any thread may read. */
-class CurrentRules implements RuleSource {
+public class CurrentRules implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentRules.class);
 
     private final String origin;
@@ -42,7 +42,19 @@ class CurrentRules implements RuleSource {
         this.state = new State.Unknown(List.of(sentence("the rules are not loaded yet")));
     }
 
-    @Override
+    /** Every rule in its default mode, without a source to poll. */
+    public static CurrentRules defaults() {
+        CurrentRules rules = new CurrentRules("defaults");
+        rules.state = new State.Known(RulePolicy.DEFAULT, new AdmissionRules(RulePolicy.DEFAULT), List.of());
+        rules.known.countDown();
+        return rules;
+    }
+
+    /**
+     * Returns the active rules.
+     *
+     * @throws UndecidableException until the rules are loaded
+     */
     public AdmissionRules current() {
         return switch (state) {
             case State.Known loaded -> loaded.rules();
@@ -50,17 +62,16 @@ class CurrentRules implements RuleSource {
         };
     }
 
-    @Override
+    /** Why the rules are not loaded, one message each. Empty once they are. */
     public List<String> missing() {
         return state instanceof State.Unknown(List<String> why) ? why : List.of();
     }
 
-    @Override
+    /** Why the active rules differ from the source, one message each. */
     public List<String> notices() {
         return state instanceof State.Known loaded ? loaded.notices() : List.of();
     }
 
-    @Override
     public void awaitLoaded() throws InterruptedException {
         known.await();
     }

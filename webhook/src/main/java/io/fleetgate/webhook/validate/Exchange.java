@@ -24,21 +24,21 @@ final class Exchange implements Deadlines.Watched {
     private final Context context;
     private final long startNanos;
     private final long deadlineNanos;
-    private final AdmissionObserver observer;
+    private final AdmissionMetrics metrics;
     private final ResponseLog log;
     private final Thread deciding = Thread.currentThread();
     private volatile Optional<AdmissionRequest> review = Optional.empty();
     private boolean isClaimed;
     private @Nullable CompletableFuture<Void> lateResponse;
 
-    Exchange(Context context, Duration limit, AdmissionObserver observer, ResponseLog log) {
+    Exchange(Context context, Duration limit, AdmissionMetrics metrics, ResponseLog log) {
         this.context = context;
         // Time spent waiting for a thread counts toward the deadline.
         this.startNanos =
                 ServletContextRequest.getServletContextRequest(context.req()).getHeadersNanoTime();
         this.deadlineNanos =
                 startNanos + CallerTimeout.budget(context.queryString(), limit).toNanos();
-        this.observer = observer;
+        this.metrics = metrics;
         this.log = log;
     }
 
@@ -75,9 +75,9 @@ final class Exchange implements Deadlines.Watched {
         byte[] body = ReviewWriter.write(uid(), verdict);
         count(
                 verdict instanceof Verdict.Allowed
-                        ? AdmissionObserver.Outcome.ALLOWED
-                        : AdmissionObserver.Outcome.DENIED);
-        observer.decided(verdict);
+                        ? AdmissionMetrics.Outcome.ALLOWED
+                        : AdmissionMetrics.Outcome.DENIED);
+        metrics.decided(verdict);
         if (verdict instanceof Verdict.Denied denied) {
             review.ifPresent(request -> log.denied(request, denied.problems()));
         }
@@ -91,8 +91,8 @@ final class Exchange implements Deadlines.Watched {
     ProblemDocument failed(ProblemDocument problem) {
         count(
                 problem.status() >= FIRST_SERVER_ERROR
-                        ? AdmissionObserver.Outcome.UNDECIDED
-                        : AdmissionObserver.Outcome.REFUSED);
+                        ? AdmissionMetrics.Outcome.UNDECIDED
+                        : AdmissionMetrics.Outcome.REFUSED);
         review.ifPresent(request -> log.undecided(request, problem));
         return problem.withUid(uid());
     }
@@ -116,8 +116,8 @@ final class Exchange implements Deadlines.Watched {
         }
     }
 
-    private void count(AdmissionObserver.Outcome outcome) {
-        observer.answered(
+    private void count(AdmissionMetrics.Outcome outcome) {
+        metrics.answered(
                 review.map(AdmissionRequest::groupKind).orElse(null), outcome, System.nanoTime() - startNanos);
     }
 }

@@ -32,7 +32,7 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
     private final BodyReader bodies;
     private final Deadlines deadlines;
     private final BooleanSupplier isReady;
-    private final AdmissionObserver observer;
+    private final AdmissionMetrics metrics;
     private final ResponseLog log = new ResponseLog();
 
     /** Creates the routes. {@code isReady} is asked only after a request could not be fully decided. */
@@ -42,13 +42,13 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
             BodyReader bodies,
             Deadlines deadlines,
             BooleanSupplier isReady,
-            AdmissionObserver observer) {
+            AdmissionMetrics metrics) {
         this.admission = admission;
         this.callers = callers;
         this.bodies = bodies;
         this.deadlines = deadlines;
         this.isReady = isReady;
-        this.observer = observer;
+        this.metrics = metrics;
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class ValidateRoutes implements Consumer<RoutesConfig> {
     }
 
     private void validate(Context context) throws IOException {
-        Exchange exchange = new Exchange(context, admission.timeout(), observer, log);
+        Exchange exchange = new Exchange(context, admission.timeout(), metrics, log);
         Verdict verdict;
         try {
             verdict = decide(context, exchange);

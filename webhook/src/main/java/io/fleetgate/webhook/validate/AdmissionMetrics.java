@@ -1,4 +1,4 @@
-package io.fleetgate.webhook.metrics;
+package io.fleetgate.webhook.validate;
 
 import io.fleetgate.admission.Verdict;
 import io.fleetgate.core.object.GroupKind;
@@ -6,7 +6,6 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.rule.policy.Rule;
 import io.fleetgate.templates.validationtests.Outcome;
-import io.fleetgate.webhook.validate.AdmissionObserver;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts {@code /validate} responses. All meters are registered up front, so that a request needs no registry lookup.
  */
-public final class AdmissionMetrics implements AdmissionObserver {
+public final class AdmissionMetrics {
     private static final Duration[] BUCKETS = {
         Duration.ofNanos(250_000),
         Duration.ofMillis(1),
@@ -43,9 +42,18 @@ public final class AdmissionMetrics implements AdmissionObserver {
     private final Map<String, Counter> denials;
     private final Map<String, Counter> warnings;
 
+    /** The outcome of a request. */
+    enum Outcome {
+        ALLOWED,
+        DENIED,
+        /** HTTP 5xx: {@code failurePolicy} decides. */
+        UNDECIDED,
+        /** HTTP 4xx: the request is malformed. */
+        REFUSED
+    }
+
     /** Registers counters for the given kinds. All other kinds share the label {@code other}. */
-    public AdmissionMetrics(Metrics metrics, Collection<Kind<?>> kinds) {
-        MeterRegistry registry = metrics.registry();
+    public AdmissionMetrics(MeterRegistry registry, Collection<Kind<?>> kinds) {
         kinds.forEach(kind -> counters.put(kind.groupKind(), outcomes(registry, kind.name())));
         this.denials = byRule(registry, "denied");
         this.warnings = byRule(registry, "warned");
@@ -56,8 +64,13 @@ public final class AdmissionMetrics implements AdmissionObserver {
                 .register(registry);
     }
 
-    @Override
-    public void answered(@Nullable GroupKind kind, Outcome outcome, long nanos) {
+    /**
+     * Records a response.
+     *
+     * @param kind the kind of the object; null if none was read
+     * @param nanos the time from receiving the request headers to the response
+     */
+    void answered(@Nullable GroupKind kind, Outcome outcome, long nanos) {
         Map<Outcome, Counter> ofKind = kind == null ? others : counters.getOrDefault(kind, others);
         Counter counter = ofKind.get(outcome);
         if (counter != null) {
@@ -66,8 +79,8 @@ public final class AdmissionMetrics implements AdmissionObserver {
         durations.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    @Override
-    public void decided(Verdict verdict) {
+    /** Records the verdict, for responses that have one. */
+    void decided(Verdict verdict) {
         if (verdict instanceof Verdict.Denied denied) {
             count(denied.problems(), denials);
         }
