@@ -1,5 +1,6 @@
 package io.fleetgate.certs.pem;
 
+import java.util.function.Function;
 import io.fleetgate.certs.pem.PemContent.Decoded;
 import io.fleetgate.certs.pem.PemContent.Unreadable;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class PemBlocks {
 
     private PemBlocks() {}
 
-    static PemContent<List<PemObject>> read(String text) {
+    static <T> PemContent<T> read(String text, Function<List<PemObject>, PemContent<T>> decode) {
         List<PemObject> blocks = new ArrayList<>();
         try (PemReader reader = new PemReader(new StringReader(withoutByteOrderMark(text)))) {
             for (PemObject block = reader.readPemObject(); block != null; block = reader.readPemObject()) {
@@ -32,7 +33,7 @@ final class PemBlocks {
         }
         return blocks.isEmpty()
                 ? new Unreadable<>("contains no PEM block", "write it in PEM form, with a BEGIN and an END line")
-                : new Decoded<>(List.copyOf(blocks));
+                : decode.apply(blocks);
     }
 
     static String write(String type, byte[] content) {

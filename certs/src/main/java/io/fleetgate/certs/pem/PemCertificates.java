@@ -19,10 +19,7 @@ public final class PemCertificates {
 
     /** Reads every {@code CERTIFICATE} block and skips other types. A decoded list is never empty. */
     public static PemContent<List<X509Certificate>> read(String text) {
-        return switch (PemBlocks.read(text)) {
-            case Unreadable<List<PemObject>>(String message, String fix) -> new Unreadable<>(message, fix);
-            case Decoded<List<PemObject>>(List<PemObject> blocks) -> decode(blocks);
-        };
+        return PemBlocks.read(text, PemCertificates::decode);
     }
 
     /** Writes only certificates, so keys or comments in the original text are dropped. */

@@ -19,10 +19,7 @@ public final class PemPrivateKeys {
 
     /** Reads the one private key in the text; blocks of other types are skipped. */
     public static PemContent<PrivateKey> read(String text) {
-        return switch (PemBlocks.read(text)) {
-            case Unreadable<List<PemObject>>(String message, String fix) -> new Unreadable<>(message, fix);
-            case Decoded<List<PemObject>>(List<PemObject> blocks) -> decode(blocks);
-        };
+        return PemBlocks.read(text, PemPrivateKeys::decode);
     }
 
     /** Writes the key as PKCS#8, unencrypted. */

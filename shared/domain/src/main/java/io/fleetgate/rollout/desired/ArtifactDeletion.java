@@ -44,10 +44,7 @@ final class ArtifactDeletion {
 
     /** Clears the cleanup error of an artifact that only a foreign finalizer still holds. */
     private static ObjectState withoutCleanupError(FleetObject<RenderArtifactSpec> artifact) {
-        boolean hasCleanupError = RenderArtifactStatus.of(artifact.status()).conditions().stream()
-                .anyMatch(condition ->
-                        Conditions.isOf(condition, ConditionType.OCI_CLEANUP) && Conditions.fails(condition));
-        return hasCleanupError && Finalizers.hasForeign(artifact)
+        return TagFailure.isReported(artifact) && Finalizers.hasForeign(artifact)
                 ? Deletion.held(
                         artifact,
                         DesiredStatus.finalizers(Finalizers.foreign(artifact).toList())
@@ -76,14 +73,14 @@ final class ArtifactDeletion {
     /** The finalizers of an artifact whose tag still exists. */
     static List<String> ownKept(FleetObject<RenderArtifactSpec> artifact) {
         return Finalizers.desired(
-                artifact, Finalizers.own(SolarKinds.RENDER_ARTIFACT).stream().toList());
+                artifact, List.of(Finalizers.TAG_CLEANUP));
     }
 
     /**
      * The reason why the tag cannot be deleted. Empty once the cleanup finalizer is gone, because no deletion follows.
      */
     private Optional<String> refusal(FleetObject<RenderArtifactSpec> artifact) {
-        if (artifact.isTerminating() && !holdsItsTag(artifact)) {
+        if (artifact.isTerminating() && !Finalizers.hasItsTag(artifact)) {
             return Optional.empty();
         }
         return switch (TagCredentials.of(desiredState.snapshot(), artifact)) {
@@ -92,9 +89,4 @@ final class ArtifactDeletion {
         };
     }
 
-    private static boolean holdsItsTag(FleetObject<RenderArtifactSpec> artifact) {
-        return Finalizers.own(SolarKinds.RENDER_ARTIFACT)
-                .filter(artifact.metadata().finalizers()::contains)
-                .isPresent();
-    }
 }

@@ -14,8 +14,7 @@ record NewArtifact(NewObject<RenderArtifactSpec> artifact, ObjectReference regis
     @Override
     public ObjectNode document() {
         ObjectNode document = artifact.document();
-        Finalizers.own(SolarKinds.RENDER_ARTIFACT)
-                .ifPresent(document.withObjectProperty("metadata").putArray("finalizers")::add);
+        document.withObjectProperty("metadata").putArray("finalizers").add(Finalizers.TAG_CLEANUP);
         if (!registry.name().isEmpty()) {
             document.set("spec", withRegistry(document, registry));
         }

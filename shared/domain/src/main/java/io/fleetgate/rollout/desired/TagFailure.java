@@ -1,5 +1,7 @@
 package io.fleetgate.rollout.desired;
 
+import io.fleetgate.rollout.chart.task.Conditions;
+import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.condition.ConditionReason;
@@ -31,7 +33,11 @@ public final class TagFailure {
                                         ConditionType.DELETION_BLOCKED,
                                         ConditionReason.HELD_BY_FINALIZER,
                                         DeletionBlock.untilTheTagIsDeleted(
-                                                Finalizers.own(SolarKinds.RENDER_ARTIFACT).stream()
-                                                        .toList())))));
+                                                List.of(Finalizers.TAG_CLEANUP))))));
+    }
+
+    /** Whether the status of an artifact reports that its tag could not be deleted. */
+    public static boolean isReported(FleetObject<RenderArtifactSpec> artifact) {
+        return RenderArtifactStatus.of(artifact.status()).conditions().stream().anyMatch(condition -> Conditions.isOf(condition, ConditionType.OCI_CLEANUP) && Conditions.fails(condition));
     }
 }

@@ -65,7 +65,7 @@ final class FinalizerOrder {
 
     private boolean isDeletedWithItsTag(FleetObject<RenderArtifactSpec> artifact) {
         ObjectId id = ObjectId.of(artifact);
-        return (!artifact.isTerminating() || TagOrder.hasItsTag(artifact))
+        return (!artifact.isTerminating() || Finalizers.hasItsTag(artifact))
                 && desiredState.of(id).get(id) instanceof ObjectState.Absent;
     }
 

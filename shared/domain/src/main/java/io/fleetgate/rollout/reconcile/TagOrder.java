@@ -39,7 +39,7 @@ final class TagOrder {
         return snapshot.lookup(RenderIndexes.ARTIFACTS_BY_TAG, RenderIndexes.Tag.of(artifact)).stream()
                 .filter(other -> !other.key().equals(artifact.key()))
                 .anyMatch(other -> !other.isTerminating()
-                        || (hasItsTag(other) && other.key().compareTo(artifact.key()) > 0));
+                        || (Finalizers.hasItsTag(other) && other.key().compareTo(artifact.key()) > 0));
     }
 
     /** Returns the deletion, or first the write that adds an artifact's missing cleanup finalizer. */
@@ -50,24 +50,16 @@ final class TagOrder {
         }
         List<String> stored = object.metadata().finalizers();
         List<String> holding = Finalizers.desired(
-                object, Finalizers.own(SolarKinds.RENDER_ARTIFACT).stream().toList());
+                object, List.of(Finalizers.TAG_CLEANUP));
         return holding.equals(stored) ? deletion : new Step.SetFinalizers(object, holding);
     }
 
     private static boolean removesCleanupFinalizer(Step.SetFinalizers write) {
         return write.object().kind().equals(SolarKinds.RENDER_ARTIFACT)
-                && hasItsTag(write.object())
-                && Finalizers.own(SolarKinds.RENDER_ARTIFACT)
-                        .filter(write.finalizers()::contains)
-                        .isEmpty();
+                && Finalizers.hasItsTag(write.object())
+                && !write.finalizers().contains(Finalizers.TAG_CLEANUP);
     }
 
-    /** Whether an artifact still has its cleanup finalizer, so that its tag has yet to be deleted. */
-    static boolean hasItsTag(FleetObject<?> artifact) {
-        return Finalizers.own(SolarKinds.RENDER_ARTIFACT)
-                .filter(artifact.metadata().finalizers()::contains)
-                .isPresent();
-    }
 
     /** Empty if the registry must not be contacted. */
     private Optional<TagStep.DeleteTag> deleteTag(FleetObject<RenderArtifactSpec> artifact, Step.SetFinalizers write) {

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.reconcile;
 
+import io.fleetgate.rollout.desired.TagFailure;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.core.condition.ConditionType;
@@ -50,10 +51,7 @@ public sealed interface TagRetention {
      * that will not return: those of a namespace that is being deleted, or of a Registry that is gone.
      */
     static Optional<Step.SetFinalizers> abandon(FleetObject<RenderArtifactSpec> artifact) {
-        boolean hasFailed = RenderArtifactStatus.of(artifact.status()).conditions().stream()
-                .anyMatch(condition ->
-                        Conditions.isOf(condition, ConditionType.OCI_CLEANUP) && Conditions.fails(condition));
-        return hasFailed && artifact.isTerminating() && TagOrder.hasItsTag(artifact)
+        return TagFailure.isReported(artifact) && artifact.isTerminating() && Finalizers.hasItsTag(artifact)
                 ? Optional.of(new Step.SetFinalizers(
                         artifact, Finalizers.foreign(artifact).toList()))
                 : Optional.empty();

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  */
 public final class Finalizers {
     private static final String PREFIX = SolarKinds.GROUP + "/";
+
+    /** The cleanup finalizer of a RenderArtifact. */
+    public static final String TAG_CLEANUP = PREFIX + "render-artifact-finalizer";
+
     private static final Map<Kind<?>, String> OWN = Map.of(
             SolarKinds.PROFILE, PREFIX + "profile-finalizer",
             SolarKinds.RELEASE, PREFIX + "release-finalizer",
@@ -25,7 +29,7 @@ public final class Finalizers {
             SolarKinds.COMPONENT_VERSION, PREFIX + "componentversion-finalizer",
             SolarKinds.TARGET, PREFIX + "target-finalizer",
             SolarKinds.REGISTRY_BINDING, PREFIX + "registrybinding-finalizer",
-            SolarKinds.RENDER_ARTIFACT, PREFIX + "render-artifact-finalizer");
+            SolarKinds.RENDER_ARTIFACT, TAG_CLEANUP);
     private static final Map<Kind<?>, String> PROTECTING = Map.of(
             SolarKinds.RELEASE, PREFIX + "release-ref",
             SolarKinds.COMPONENT_VERSION, PREFIX + "componentversion-ref",
@@ -61,6 +65,11 @@ public final class Finalizers {
         return protecting(object.kind())
                 .filter(object.metadata().finalizers()::contains)
                 .isPresent();
+    }
+
+    /** Whether an artifact still has its cleanup finalizer, so that its tag has yet to be deleted. */
+    public static boolean hasItsTag(FleetObject<?> artifact) {
+        return artifact.metadata().finalizers().contains(TAG_CLEANUP);
     }
 
     /**
