@@ -15,17 +15,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The fleet from a directory of YAML files, read once. */
-public final class DirectoryFeed implements Feed {
-    private final Snapshot snapshot;
-    private final List<FiledObject> objects;
-    private final List<String> skipped;
+/**
+ * The fleet from a directory of YAML files, read once.
+ *
+ * @param objects the objects with their source locations, in file order
+ * @param skipped the files and documents that were skipped
+ */
+public record DirectoryFeed(Snapshot snapshot, List<FiledObject> objects, List<String> skipped) implements Feed {
 
-    private DirectoryFeed(Snapshot snapshot, List<FiledObject> objects, List<String> skipped) {
-        this.skipped = skipped;
-        this.snapshot = snapshot;
-        this.objects = objects;
-    }
 
     /**
      * Reads a directory.
@@ -64,20 +61,8 @@ public final class DirectoryFeed implements Feed {
                 files.notes());
     }
 
-    /** The files and documents that were skipped. */
-    List<String> skipped() {
-        return skipped;
-    }
 
-    /** The objects with their source locations, in file order. */
-    public List<FiledObject> objects() {
-        return objects;
-    }
 
-    @Override
-    public Snapshot snapshot() {
-        return snapshot;
-    }
 
     @Override
     public List<String> missing() {

@@ -120,9 +120,7 @@ public final class ResourceInformers implements AutoCloseable {
             labels.ifPresent(each -> all.add(new ResourceStatus(
                     ResourceCollection.NAMESPACES.toString(),
                     each.labels().completeness(),
-                    each.labels().labels().size(),
-                    0,
-                    each.informer().reads().status())));
+                    0)));
         }
         return all;
     }

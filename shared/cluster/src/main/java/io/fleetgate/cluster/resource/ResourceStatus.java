@@ -7,7 +7,6 @@ import io.fleetgate.core.store.Completeness;
  * The status of one watched collection.
  *
  * @param collection its display name
- * @param objects number of cached objects, before client-side filtering
- * @param bytes their approximate memory size
+ * @param bytes the approximate memory size of its cached objects
  */
-public record ResourceStatus(String collection, Completeness completeness, int objects, long bytes, ReadStatus read) {}
+public record ResourceStatus(String collection, Completeness completeness, long bytes) {}

@@ -22,9 +22,7 @@ record WatchedCollection(CollectionInformer informer, CollectionObjects objects,
         return new ResourceStatus(
                 informer.collection().toString(),
                 objects.completeness(),
-                objects.all().size(),
-                objects.bytes(),
-                informer.reads().status());
+                objects.bytes());
     }
 
     @Override

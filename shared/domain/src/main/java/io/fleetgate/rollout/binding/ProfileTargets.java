@@ -17,14 +17,7 @@ import java.util.stream.Collectors;
  * The targets to which a Profile rolls out its release. Normally these are the targets that it binds, and those of unknown version that keep a binding. A Profile with an
  * invalid selector keeps its bindings, so its targets are those of the bindings.
  */
-public final class ProfileTargets {
-    private final Predicate<ObjectKey> targets;
-    private final int count;
-
-    private ProfileTargets(Predicate<ObjectKey> targets, int count) {
-        this.targets = targets;
-        this.count = count;
-    }
+public record ProfileTargets(Predicate<ObjectKey> targets, int count) {
 
     /** Parses the selector once for all later lookups. */
     public static ProfileTargets of(Snapshot snapshot, FleetObject<ProfileSpec> profile) {
@@ -53,9 +46,6 @@ public final class ProfileTargets {
         return targets.test(target);
     }
 
-    public int count() {
-        return count;
-    }
 
     private static Set<ObjectKey> bound(Snapshot snapshot, FleetObject<ProfileSpec> profile) {
         return snapshot.lookup(RolloutIndexes.BINDINGS_BY_PROFILE, profile.key()).stream()

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.binding;
 
+import io.fleetgate.api.solar.LabelSelector;
 import io.fleetgate.api.solar.ProfileSpec;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.core.selector.ParsedSelector;
@@ -21,12 +22,8 @@ public final class Selectors {
 
     /** The anti-affinity selector of a release; null if it has none. */
     public @Nullable ParsedSelector of(ReleaseSpec release) {
-        return release.antiAffinity() == null ? null : ofReleases.computeIfAbsent(release, Selectors::antiAffinity);
+        LabelSelector selector = release.antiAffinity();
+return selector == null ? null : ofReleases.computeIfAbsent(release, _ -> SelectorParser.parse(selector, "spec.antiAffinity"));
     }
 
-    private static @Nullable ParsedSelector antiAffinity(ReleaseSpec release) {
-        return release.antiAffinity() == null
-                ? null
-                : SelectorParser.parse(release.antiAffinity(), "spec.antiAffinity");
-    }
 }

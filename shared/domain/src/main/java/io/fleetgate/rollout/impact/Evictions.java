@@ -39,7 +39,7 @@ final class Evictions {
 
     private static Stream<Candidate> gone(Transition transition) {
         return Stream.concat(
-                transition.lost().stream(), transition.switched().stream().map(Transition.Switch::from));
+                transition.lost().stream(), transition.switched().stream());
     }
 
     private static Set<ObjectKey> losers(Transition transition) {

@@ -18,27 +18,26 @@ import java.util.Optional;
  *
  * @param paused what the target runs before the change, if it is paused and that is known
  * @param lost releases whose unique names are no longer accepted, even if the target is paused
- * @param switched unique names that are now deployed from another release
+ * @param switched releases whose unique names are now deployed from another release
  */
 public record Transition(
         ResolvedTarget before,
         ResolvedTarget after,
         Optional<PausedCharts> paused,
         List<Candidate> lost,
-        List<Switch> switched) {
+        List<Candidate> switched) {
 
-    /** A unique name that is now deployed from another release. */
-    public record Switch(Candidate from, Candidate to) {}
+    
 
     public static Transition of(ResolvedFleet base, ResolvedFleet overlay, ObjectKey target) {
         ResolvedTarget before = base.target(target);
         ResolvedTarget after = overlay.target(target);
         Map<String, Candidate> was = byUniqueName(before.resolution());
-        List<Switch> switched = new ArrayList<>();
+        List<Candidate> switched = new ArrayList<>();
         for (Candidate is : after.resolution().accepted()) {
             Candidate replaced = was.remove(is.uniqueName());
             if (replaced != null && !replaced.release().equals(is.release())) {
-                switched.add(new Switch(replaced, is));
+                switched.add(replaced);
             }
         }
         List<Candidate> lost = before.resolution().accepted().stream()

@@ -54,16 +54,7 @@ public final class ConfigRenderer {
     }
 
     /**
-     * Renders the entries in order and stops at the first failure.
-     *
-     * @throws UndecidableException if a template reads an unsynced store, or the config's {@code renderTimeout} expires
-     */
-    public ConfigRendering render(TemplateConfig config, RenderInput input) {
-        return render(config, input, LoopMemory.none());
-    }
-
-    /**
-     * Renders the entries, reusing loop output from an earlier rendering of the same config.
+     * Renders the entries in order and stops at the first failure. Reuses loop output from an earlier rendering.
      *
      * @param memory only saves work and does not affect the result
      * @throws UndecidableException if a template reads an unsynced store, or the config's {@code renderTimeout} expires

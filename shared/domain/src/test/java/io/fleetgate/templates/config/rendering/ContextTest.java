@@ -7,6 +7,7 @@ import static io.fleetgate.templates.config.Configs.stores;
 import static io.fleetgate.templates.config.Configs.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fleetgate.templates.engine.memory.LoopMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.config.context.RegisteredFile;
@@ -124,7 +125,7 @@ class ContextTest {
         ConfigRenderer renderer = new ConfigRenderer(RenderLimits.DEFAULT, () -> false);
         RenderInput input = RenderInput.of(stores(config).views());
 
-        assertThat(renderer.render(config, input)).isEqualTo(renderer.render(config, input));
+        assertThat(renderer.render(config, input, LoopMemory.none())).isEqualTo(renderer.render(config, input, LoopMemory.none()));
     }
 
     private static String text(String template) {
@@ -138,7 +139,7 @@ class ContextTest {
         TemplateConfig config = with(template);
         RenderInput withStores = new RenderInput(
                 stores(config, INGRESSES).views(), input.fetched(), input.currentConfig(), input.extraContext());
-        return new ConfigRenderer(RenderLimits.DEFAULT, () -> false).render(config, withStores);
+        return new ConfigRenderer(RenderLimits.DEFAULT, () -> false).render(config, withStores, LoopMemory.none());
     }
 
     private static TemplateConfig with(String template) {

@@ -6,6 +6,7 @@ import static io.fleetgate.templates.config.Configs.ingress;
 import static io.fleetgate.templates.config.Configs.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.fleetgate.templates.engine.memory.LoopMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.config.context.RenderInput;
@@ -87,7 +88,7 @@ class RenderingBudgetTest {
 
     private static ConfigRendering render(TemplateConfig config, RenderLimits limits, ObjectNode... ingresses) {
         return new ConfigRenderer(limits, () -> false)
-                .render(config, RenderInput.of(stores(config, ingresses).views()));
+                .render(config, RenderInput.of(stores(config, ingresses).views()), LoopMemory.none());
     }
 
     @Test
@@ -112,9 +113,9 @@ class RenderingBudgetTest {
         ConfigRenderer renderer = new ConfigRenderer(SMALL, () -> false);
         RenderInput nothing = RenderInput.of(Map.of());
 
-        assertThat(renderer.render(config, nothing))
+        assertThat(renderer.render(config, nothing, LoopMemory.none()))
                 .isInstanceOf(RenderedConfig.class)
-                .isEqualTo(renderer.render(config, nothing));
+                .isEqualTo(renderer.render(config, nothing, LoopMemory.none()));
     }
 
     private static String stopped(ConfigRendering rendering) {
@@ -124,7 +125,7 @@ class RenderingBudgetTest {
     }
 
     private static ConfigRendering render(String spec, RenderLimits limits) {
-        return new ConfigRenderer(limits, () -> false).render(config(spec), RenderInput.of(Map.of()));
+        return new ConfigRenderer(limits, () -> false).render(config(spec), RenderInput.of(Map.of()), LoopMemory.none());
     }
 
     private static String files(int count, IntFunction<String> template) {
