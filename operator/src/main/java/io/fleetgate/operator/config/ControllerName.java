@@ -1,5 +1,8 @@
 package io.fleetgate.operator.config;
 
+import io.fleetgate.core.write.Step;
+import io.fleetgate.core.object.Kind;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.admission.Feature;
 import java.util.Arrays;
 import java.util.Locale;
@@ -37,6 +40,24 @@ public enum ControllerName {
         return Arrays.stream(values())
                 .filter(controller -> controller.toString().equals(name))
                 .findFirst();
+    }
+
+    /**
+     * Creates and deletes belong to the controller of the owner. Other writes belong to the controller of the object's
+     * kind.
+     */
+    public static ControllerName responsibleFor(Step step) {
+        Kind<?> kind = step.id().kind();
+        boolean isCreateOrDelete = step instanceof Step.Create || step instanceof Step.Delete;
+        if ((isCreateOrDelete || step instanceof Step.SetOwners) && kind.equals(SolarKinds.RELEASE_BINDING)) {
+            return PROFILE;
+        }
+        if (kind.equals(SolarKinds.RENDER_BINDING)
+                || (isCreateOrDelete && kind.equals(SolarKinds.RENDER_TASK))
+                || (step instanceof Step.Create && kind.equals(SolarKinds.RENDER_ARTIFACT))) {
+            return TARGET;
+        }
+        return valueOf(kind.name().toUpperCase(Locale.ROOT));
     }
 
     Feature feature() {

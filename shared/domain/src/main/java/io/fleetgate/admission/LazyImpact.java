@@ -7,7 +7,6 @@ import io.fleetgate.rollout.blastradius.BlastRadius;
 import io.fleetgate.rollout.impact.ChangeImpact;
 import io.fleetgate.rollout.impact.Deployments;
 import io.fleetgate.rollout.impact.ImpactWarning;
-import io.fleetgate.rollout.impact.ImpactWarnings;
 import io.fleetgate.rollout.impact.Reinstall;
 import io.fleetgate.rollout.impact.Reinstalls;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
@@ -41,7 +40,7 @@ final class LazyImpact {
     }
 
     List<ImpactWarning> warnings() {
-        return ImpactWarnings.of(impactTogether());
+        return ImpactWarning.all(impactTogether());
     }
 
     List<Problem> deployments() {

@@ -1,10 +1,11 @@
 package io.fleetgate.webhook.api;
 
+import io.fleetgate.core.text.PrintableText;
+import io.fleetgate.webhook.http.ErrorCode;
 import io.fleetgate.dryrun.authz.CallerPermissions;
 import io.fleetgate.dryrun.report.PlanFormat;
 import io.fleetgate.webhook.access.AuthenticationFilter;
 import io.fleetgate.webhook.http.Accept;
-import io.fleetgate.webhook.http.QueryParameters;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -47,8 +48,7 @@ public record Endpoint(
     }
 
     private String serve(Context context, CallerPermissions permissions) throws Exception {
-        QueryParameters.requireOnly(
-                context, allParameters().stream().map(Parameter::name).toList());
+        rejectUnknownParameters(context);
         PlanFormat format = format().in(context, "one of " + formats)
                 .map(name -> PlanFormat.valueOf(name.toUpperCase(Locale.ROOT)))
                 .orElseGet(() -> Accept.choose(context.header("Accept"), formats, PlanFormat::mediaType));
@@ -62,5 +62,18 @@ public record Endpoint(
                 formats.stream().map(PlanFormat::toString).collect(Collectors.joining("|")),
                 false,
                 "Response format. Overrides the Accept header.");
+    }
+
+    /** A misspelled parameter would otherwise silently change the response. */
+    private void rejectUnknownParameters(Context context) {
+List<String> known = allParameters().stream().map(Parameter::name).toList();
+        context.queryParamMap().keySet().stream()
+                .filter(name -> !name.isEmpty() && !known.contains(name))
+                .sorted()
+                .findFirst()
+                .ifPresent(name -> {
+                    throw ErrorCode.MALFORMED_REQUEST.refusal("unknown query parameter " + PrintableText.quoted(name)
+                            + "; use " + String.join(", ", known));
+                });
     }
 }

@@ -1,5 +1,6 @@
 package io.fleetgate.webhook.http;
 
+import java.io.InputStream;
 import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -17,6 +18,8 @@ import org.slf4j.LoggerFactory;
 public final class ErrorResponse {
     private static final Logger LOG = LoggerFactory.getLogger(ErrorResponse.class);
     private static final Duration LINGER = Duration.ofSeconds(2);
+    private static final int MAX_DISCARDED_BYTES = 16 << 20;
+    private static final int CHUNK = 16 << 10;
 
     private ErrorResponse() {}
 
@@ -37,7 +40,7 @@ public final class ErrorResponse {
             answerNow(context, problem);
             if (!awaitsContinue) {
                 try (TimedBody rest = new TimedBody(context.req().getInputStream(), deadlines, LINGER)) {
-                    UnreadBody.discard(rest);
+                    discard(rest);
                 }
             }
         } catch (IOException e) {
@@ -102,5 +105,16 @@ public final class ErrorResponse {
 
     private static boolean isHttp1(Context context) {
         return context.protocol().startsWith("HTTP/1");
+    }
+
+    /** Closing while the client is still sending causes a TCP reset, which often overtakes the response. */
+    private static void discard(InputStream body) throws IOException {
+        byte[] chunk = new byte[CHUNK];
+        int dropped = 0;
+        int count = body.read(chunk);
+        while (count >= 0 && dropped < MAX_DISCARDED_BYTES) {
+            dropped += count;
+            count = body.read(chunk);
+        }
     }
 }

@@ -78,7 +78,7 @@ public final class ObjectReconciler implements AutoCloseable {
         WriteResults result = WriteResults.NONE;
         List<Step> steps = new ArrayList<>();
         for (Step step : due(reconciliation.next(item), fleet)) {
-            ControllerName controller = Controllers.of(step);
+            ControllerName controller = ControllerName.responsibleFor(step);
             String namespace = step.id().key().namespace();
             if (!scope.contains(controller, namespace)) {
                 continue;

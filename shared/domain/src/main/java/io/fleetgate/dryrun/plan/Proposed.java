@@ -1,5 +1,6 @@
 package io.fleetgate.dryrun.plan;
 
+import io.fleetgate.core.text.PrintableText;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.object.Kind;
@@ -66,7 +67,7 @@ final class Proposed {
             return;
         }
         FleetObject<?> after = Merge.updated(stored.get(), apply.object());
-        AddedFinalizers.problem(stored.get(), after).ifPresent(problem -> problems.add(PlanProblem.at(apply, problem)));
+        addedFinalizer(stored.get(), after).ifPresent(problem -> problems.add(PlanProblem.at(apply, problem)));
         if (!Merge.asStored(stored.get()).equals(after.document())) {
             changes.put(new Change.Update(stored.get(), after), apply);
         }
@@ -97,5 +98,16 @@ final class Proposed {
                                     Reason.UNKNOWN_KIND,
                                     "deleting a Namespace deletes everything in it, but the plan shows only its Targets, Profiles, Releases, bindings, versions and grants")));
         }
+    }
+
+    /** The API server rejects a new finalizer on a terminating object before admission, so only plans need this check. */
+    private static Optional<Problem> addedFinalizer(FleetObject<?> stored, FleetObject<?> after) {
+        List<String> known = stored.metadata().finalizers();
+        return after.metadata().finalizers().stream()
+                .filter(finalizer -> stored.isTerminating() && !known.contains(finalizer))
+                .findFirst()
+                .map(finalizer -> Problem.invalid("metadata.finalizers",
+                        PrintableText.quoted(finalizer) + " cannot be added to an object that is being deleted",
+                        "remove the new finalizer from the document"));
     }
 }

@@ -1,5 +1,7 @@
 package io.fleetgate.rollout.impact;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.policy.Rule;
@@ -28,5 +30,25 @@ public record ImpactWarning(Rule rule, Problem problem) {
     /** A warning about the whole object. */
     ImpactWarning(Rule rule, Reason reason, String message, String fix) {
         this(rule, Problem.warning("", reason, message, fix));
+    }
+
+    /**
+     * Returns all warnings about the impact of a change on targets, grouped by subject.
+     *
+     * @throws io.fleetgate.core.store.UndecidableException if needed objects are not synced or malformed, or the
+     *     deadline has passed
+     */
+    public static List<ImpactWarning> all(ChangeImpact impact) {
+        List<ImpactWarning> found = new ArrayList<>();
+        Deployments.of(impact).forEach(problem -> found.add(new ImpactWarning(Rule.TARGET_CHANGES, problem)));
+        Evictions.find(impact, found::add);
+        UndeployedNames.find(impact, found::add);
+        LiveBindings.find(impact, found::add);
+        TakenNames.find(impact, found::add);
+        SharedNames.find(impact, found::add);
+        SkippedTargets.find(impact, found::add);
+        Ties.find(impact, found::add);
+        UngrantedBindings.find(impact, found::add);
+        return List.copyOf(found);
     }
 }

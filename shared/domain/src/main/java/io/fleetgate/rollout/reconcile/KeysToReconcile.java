@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.reconcile;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
@@ -48,7 +49,7 @@ public final class KeysToReconcile {
         List<Change> relevant = new ArrayList<>();
         for (Change change : changes.changes()) {
             found.keys.add(WorkItems.of(change.after()));
-            if (!StatusReport.isAllOf(change)) {
+            if (!isStatusOnly(change)) {
                 relevant.add(change);
             }
         }
@@ -116,5 +117,24 @@ public final class KeysToReconcile {
                     .flatMap(profile -> owners.find(SolarKinds.PROFILE, profile));
         }
         return WorkItems.target(object).flatMap(target -> owners.find(SolarKinds.TARGET, target));
+    }
+
+    /**
+     * No decision depends on the status that the operator reports, so an update of only the status affects no other
+     * object, whoever made it. RenderTasks are the exception, because their status holds the render result.
+     */
+    private static boolean isStatusOnly(Change change) {
+        return change instanceof Change.Update(FleetObject<?> before, FleetObject<?> after)
+                && !after.kind().equals(SolarKinds.RENDER_TASK)
+                && withoutStatus(before).equals(withoutStatus(after));
+    }
+
+    private static ObjectNode withoutStatus(FleetObject<?> object) {
+        ObjectNode document = object.document().objectNode().setAll(object.document());
+        if (document.path("metadata") instanceof ObjectNode metadata) {
+            ObjectNode copy = metadata.objectNode().setAll(metadata);
+            document.set("metadata", copy.without("resourceVersion"));
+        }
+        return document.without("status");
     }
 }

@@ -24,7 +24,7 @@ final class ImpactFixture {
     private ImpactFixture() {}
 
     static List<String> warnings(Changed changed) {
-        return ImpactWarnings.of(changed.effect()).stream()
+        return ImpactWarning.all(changed.effect()).stream()
                 .map(ImpactWarning::problem)
                 .map(problem -> problem.reason().wireName() + " " + problem.message())
                 .toList();
