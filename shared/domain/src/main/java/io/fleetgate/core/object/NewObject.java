@@ -10,12 +10,7 @@ public record NewObject<S>(Kind<S> kind, ObjectKey key, S spec) {
 
     /** Builds the manifest, with only the fields that are set. */
     public ObjectNode document() {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        document.put("apiVersion", kind.apiVersion());
-        document.put("kind", kind.name());
-        document.putObject("metadata").put("namespace", key.namespace()).put("name", key.name());
-        document.set("spec", json(spec));
-        return document;
+        return new ObjectId(kind, key).newDocument().set("spec", json(spec));
     }
 
     public static <S> ObjectNode json(S spec) {

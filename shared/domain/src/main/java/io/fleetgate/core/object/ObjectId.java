@@ -1,5 +1,8 @@
 package io.fleetgate.core.object;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+
 /** Identifies an object by kind, namespace and name. */
 public record ObjectId(Kind<?> kind, ObjectKey key) implements Comparable<ObjectId> {
 
@@ -8,6 +11,14 @@ public record ObjectId(Kind<?> kind, ObjectKey key) implements Comparable<Object
 
     public static ObjectId of(FleetObject<?> object) {
         return new ObjectId(object.kind(), object.key());
+    }
+
+    /** Returns a new document with the type, namespace and name of this namespaced object. */
+    public ObjectNode newDocument() {
+        ObjectNode document = JsonNodeFactory.instance.objectNode();
+        document.put("apiVersion", kind.apiVersion()).put("kind", kind.name());
+        document.putObject("metadata").put("namespace", key.namespace()).put("name", key.name());
+        return document;
     }
 
     /** By group, kind, namespace, name. */

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.desired;
 
+import io.fleetgate.core.object.ObjectId;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.SolarKinds;
@@ -19,12 +20,8 @@ import java.util.List;
 record NewBinding(EffectiveBinding.Created binding, List<ConditionState> conditions) implements Draft {
     @Override
     public ObjectNode document() {
-        ObjectNode document = JsonNodeFactory.instance.objectNode();
-        document.put("apiVersion", SolarKinds.RELEASE_BINDING.apiVersion());
-        document.put("kind", SolarKinds.RELEASE_BINDING.name());
-        ObjectNode metadata = document.putObject("metadata");
-        metadata.put("namespace", binding.key().namespace());
-        metadata.put("name", binding.key().name());
+        ObjectNode document = new ObjectId(SolarKinds.RELEASE_BINDING, binding.key()).newDocument();
+ObjectNode metadata = document.withObjectProperty("metadata");
         Finalizers.own(SolarKinds.RELEASE_BINDING).ifPresent(metadata.putArray("finalizers")::add);
         metadata.set("ownerReferences", Ownership.referencesTo(binding.profile()));
         ObjectNode spec = document.putObject("spec");

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.explain;
 
+import io.fleetgate.core.object.ObjectId;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.SolarKinds;
@@ -63,7 +64,7 @@ final class FixSteps {
     }
 
     static FixStep createComponentVersion(ObjectKey version, String component) {
-        ObjectNode document = document(SolarKinds.COMPONENT_VERSION, version);
+        ObjectNode document = new ObjectId(SolarKinds.COMPONENT_VERSION, version).newDocument();
         document.putObject("spec").putObject("componentRef").put("name", component);
         return new FixStep(
                 FixStep.Verb.CREATE,
@@ -76,7 +77,7 @@ final class FixSteps {
     /** Creates a grant under an unused name. */
     static FixStep createGrant(Snapshot snapshot, Kind<?> from, String fromNamespace, Kind<?> to, String toNamespace) {
         ObjectKey key = freeName(snapshot, toNamespace, from.name().toLowerCase(Locale.ROOT) + "s-of-" + fromNamespace);
-        ObjectNode document = document(SolarKinds.REFERENCE_GRANT, key);
+        ObjectNode document = new ObjectId(SolarKinds.REFERENCE_GRANT, key).newDocument();
         ObjectNode spec = document.putObject("spec");
         spec.putArray("from")
                 .addObject()
@@ -101,14 +102,6 @@ final class FixSteps {
         return key;
     }
 
-    private static ObjectNode document(Kind<?> kind, ObjectKey key) {
-        ObjectNode document = JsonNodeFactory.instance
-                .objectNode()
-                .put("apiVersion", kind.apiVersion())
-                .put("kind", kind.name());
-        document.putObject("metadata").put("namespace", key.namespace()).put("name", key.name());
-        return document;
-    }
 
     private static FixStep patchRelease(ObjectKey release, Consumer<ObjectNode> content, String sentence) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();

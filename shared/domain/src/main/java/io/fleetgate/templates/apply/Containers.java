@@ -6,18 +6,17 @@ import java.util.Optional;
 
 /** Namespaces and CRDs: the two kinds whose deletion also deletes other objects. */
 public final class Containers {
-    public static final GroupKind NAMESPACE = GroupKind.NAMESPACE;
-    public static final GroupKind DEFINITION = GroupKind.CRD;
+    
 
     private Containers() {}
 
     public static boolean isOne(Address address) {
-        return address.kind().equals(NAMESPACE) || address.kind().equals(DEFINITION);
+        return address.kind().equals(GroupKind.NAMESPACE) || address.kind().equals(GroupKind.CRD);
     }
 
     /** The kind that a CustomResourceDefinition defines; empty for other objects. */
     public static Optional<GroupKind> definedBy(GroupKind kind, JsonNode object) {
-        return kind.equals(DEFINITION)
+        return kind.equals(GroupKind.CRD)
                 ? Optional.of(new GroupKind(
                         object.at("/spec/group").asText(),
                         object.at("/spec/names/kind").asText()))

@@ -15,8 +15,8 @@ public enum PrunePolicy {
 
     /** Deleting these kinds loses data that no template can recreate. */
     private static final Set<GroupKind> CONFIRM_BY_DEFAULT = Set.of(
-            Containers.NAMESPACE,
-            Containers.DEFINITION,
+            GroupKind.NAMESPACE,
+            GroupKind.CRD,
             new GroupKind("", "PersistentVolumeClaim"),
             new GroupKind("", "PersistentVolume"));
 

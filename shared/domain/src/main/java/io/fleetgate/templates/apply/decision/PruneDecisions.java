@@ -1,5 +1,6 @@
 package io.fleetgate.templates.apply.decision;
 
+import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.templates.apply.Address;
 import io.fleetgate.templates.apply.ApplyError;
@@ -166,7 +167,7 @@ public final class PruneDecisions {
 
     /** Whether deleting a Namespace or CRD also deletes {@code content}. */
     static boolean holds(Address container, LiveObject live, Address content) {
-        return container.kind().equals(Containers.NAMESPACE)
+        return container.kind().equals(GroupKind.NAMESPACE)
                 ? container.key().name().equals(content.namespace())
                 : live.defines().equals(Optional.of(content.kind()));
     }
