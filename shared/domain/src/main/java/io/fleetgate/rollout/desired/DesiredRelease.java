@@ -2,6 +2,7 @@ package io.fleetgate.rollout.desired;
 
 import static io.fleetgate.core.condition.ConditionType.COMPONENT_VERSION_RESOLVED;
 
+import io.fleetgate.rollout.conflict.Candidate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -16,7 +17,6 @@ import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.desired.state.DesiredStatus;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;
-import io.fleetgate.rollout.resolution.UniqueNames;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ final class DesiredRelease {
 
     private static DesiredStatus resolved(
             DesiredStatus desiredStatus, FleetObject<ReleaseSpec> release, FleetObject<ComponentVersionSpec> version) {
-        Optional<String> uniqueName = UniqueNames.effective(release, version);
+        Optional<String> uniqueName = Candidate.uniqueNameOf(release, version);
         return desiredStatus
                 .with(List.of(ConditionState.holds(
                         COMPONENT_VERSION_RESOLVED,

@@ -83,7 +83,7 @@ final class FinalizerOrder {
         if (kind.equals(SolarKinds.PROFILE)) {
             return Referents.stored(snapshot, object).findAny().isPresent();
         } else if (kind.equals(SolarKinds.TARGET)) {
-            return TargetCleanup.isPending(snapshot, object.key());
+            return WriteOrder.isCleanupPending(snapshot, object.key());
         } else if (kind.equals(SolarKinds.RENDER_ARTIFACT)) {
             return !snapshot.lookup(RenderIndexes.BINDINGS_BY_ARTIFACT, object.key())
                     .isEmpty();

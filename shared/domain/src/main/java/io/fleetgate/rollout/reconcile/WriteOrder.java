@@ -1,5 +1,7 @@
 package io.fleetgate.rollout.reconcile;
 
+import java.util.stream.Stream;
+import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.ReleaseBindingSpec;
@@ -130,7 +132,7 @@ final class WriteOrder {
     }
 
     private boolean isTerminatingWithTasks(ObjectKey target) {
-        return isTerminating(SolarKinds.TARGET, target) && TargetCleanup.hasTasks(snapshot, target);
+        return isTerminating(SolarKinds.TARGET, target) && isAnyLeft(snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target));
     }
 
     private boolean isTerminating(Kind<?> kind, ObjectKey key) {
@@ -139,5 +141,18 @@ final class WriteOrder {
 
     private boolean isBound(ObjectKey artifact) {
         return !snapshot.lookup(RenderIndexes.BINDINGS_BY_ARTIFACT, artifact).isEmpty();
+    }
+
+    /**
+     * Whether generated objects must still be deleted before their terminating target. Terminating ones are not waited
+     * for, because their deletion no longer needs the target.
+     */
+    static boolean isCleanupPending(Snapshot snapshot, ObjectKey target) {
+        return isAnyLeft(snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target))
+                || isAnyLeft(snapshot.lookup(RenderIndexes.BINDINGS_BY_TARGET, target));
+    }
+
+    private static boolean isAnyLeft(Collection<? extends FleetObject<?>> generated) {
+        return generated.stream().anyMatch(object -> !object.isTerminating());
     }
 }

@@ -1,5 +1,6 @@
 package io.fleetgate.rollout.resolution;
 
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.api.solar.ComponentVersionSpec;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
@@ -82,7 +83,7 @@ final class ReleaseCandidates {
                     RejectionReason.COMPONENT_VERSION_NOT_FOUND,
                     "ComponentVersion " + key + " of Release " + release.key() + " does not exist");
         }
-        return UniqueNames.effective(release, version.get())
+        return Candidate.uniqueNameOf(release, version.get())
                 .<Eligibility>map(name -> new Eligibility.Eligible(
                         release, name, selectors.of(release.spec()), ReleaseContent.of(release.spec(), version.get())))
                 .orElseGet(() -> new Eligibility.Excluded(
