@@ -34,7 +34,7 @@ final class ArtifactDeletion {
     /** The desired state of an artifact without bindings. */
     ObjectState ofUnclaimed(FleetObject<RenderArtifactSpec> artifact) {
         return refusal(artifact)
-                .map(refusal -> Deletion.held(
+                .map(refusal -> ObjectState.held(
                         artifact,
                         DesiredStatus.finalizers(ownKept(artifact))
                                 .with(List.of(ConditionState.fails(
@@ -45,14 +45,14 @@ final class ArtifactDeletion {
     /** Clears the cleanup error of an artifact that only a foreign finalizer still holds. */
     private static ObjectState withoutCleanupError(FleetObject<RenderArtifactSpec> artifact) {
         return TagFailure.isReported(artifact) && Finalizers.hasForeign(artifact)
-                ? Deletion.held(
+                ? ObjectState.held(
                         artifact,
                         DesiredStatus.finalizers(Finalizers.foreign(artifact).toList())
                                 .with(List.of(ConditionState.holds(
                                         ConditionType.OCI_CLEANUP,
                                         ConditionReason.FINISHED,
                                         "no further tag cleanup is attempted"))))
-                : Deletion.of(artifact);
+                : ObjectState.deleted(artifact);
     }
 
     /**

@@ -120,7 +120,7 @@ final class TargetObjects {
         if (isWanted(binding, kept)) {
             return new ObjectState.Stored(binding, desiredStatus(binding, acceptance));
         }
-        return Deletion.of(binding);
+        return ObjectState.deleted(binding);
     }
 
     private DesiredStatus desiredStatus(FleetObject<ReleaseBindingSpec> binding, BindingAcceptance acceptance) {
@@ -135,14 +135,14 @@ final class TargetObjects {
 
     private void addRendered(Optional<TargetCharts> rendered) {
         for (FleetObject<RenderTaskSpec> task : snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, key)) {
-            put(SolarKinds.RENDER_TASK, task.key(), rendered.isEmpty() ? state(task) : Deletion.of(task));
+            put(SolarKinds.RENDER_TASK, task.key(), rendered.isEmpty() ? state(task) : ObjectState.deleted(task));
             RenderIndexes.artifacts(task).forEach(artifacts::add);
         }
         snapshot.lookup(RenderIndexes.BINDINGS_BY_TARGET, key).forEach(binding -> {
             put(
                     SolarKinds.RENDER_BINDING,
                     binding.key(),
-                    rendered.isEmpty() ? ObjectState.asStored(binding) : Deletion.of(binding));
+                    rendered.isEmpty() ? ObjectState.asStored(binding) : ObjectState.deleted(binding));
             artifacts.add(RenderIndexes.artifact(binding));
         });
         rendered.ifPresent(this::addDesired);
@@ -159,7 +159,7 @@ final class TargetObjects {
                             case DesiredTask.Created(var wanted) -> ObjectState.created(new RenderDraft(wanted));
                             case DesiredTask.Replaced(var stored, var wanted) ->
                                 Finalizers.hasForeign(stored)
-                                        ? Deletion.of(stored)
+                                        ? ObjectState.deleted(stored)
                                         : new ObjectState.Created(new RenderDraft(wanted), Optional.of(stored));
                         }));
         ArtifactDeletion deletion = new ArtifactDeletion(desiredState);

@@ -170,7 +170,7 @@ public final class ConfigCheck {
     }
 
     private Optional<RenderFailure> external(TemplateConfig config, RenderedConfig rendered) {
-        return RenderedFiles.of(config, rendered).flatMap(proxy::validate).flatMap(HaproxyFailure::of);
+        return RenderedFiles.of(config, rendered).flatMap(proxy::validate).flatMap(RenderFailure::ofHaproxy);
     }
 
     /** Everything that a config writes: objects and status patches. */

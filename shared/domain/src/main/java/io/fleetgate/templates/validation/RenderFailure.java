@@ -1,5 +1,8 @@
 package io.fleetgate.templates.validation;
 
+import io.fleetgate.templates.haproxy.external.ExternalVerdict;
+import io.fleetgate.templates.haproxy.ProxyProblem;
+import io.fleetgate.core.store.UndecidableException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,5 +56,33 @@ public record RenderFailure(Phase phase, List<RenderError> errors) {
     /** One error per line. */
     public String message() {
         return named().stream().map(RenderError::message).collect(Collectors.joining("\n"));
+    }
+
+    /**
+     * Empty if HAProxy accepts the configuration.
+     *
+     * @throws UndecidableException if HAProxy gave no result in time
+     */
+    static Optional<RenderFailure> ofHaproxy(ExternalVerdict verdict) {
+        return switch (verdict) {
+            case ExternalVerdict.Accepted() -> Optional.empty();
+            case ExternalVerdict.Rejected(List<ProxyProblem> problems) ->
+                failure(Phase.SEMANTIC, "spec.haproxyConfig renders a configuration that HAProxy rejects: ", problems);
+            case ExternalVerdict.Refused(List<ProxyProblem> hazards) ->
+                failure(
+                        Phase.SYNTAX,
+                        "spec.haproxyConfig renders a configuration that is unsafe to check with HAProxy: ",
+                        hazards);
+            case ExternalVerdict.OutOfTime() -> throw UndecidableException.deadlineExceeded();
+            case ExternalVerdict.Unavailable(String reason) -> throw UndecidableException.notAnswered(reason);
+            case ExternalVerdict.Missing() ->
+                throw UndecidableException.notAnswered("an HAProxy binary is required, but none is configured");
+        };
+    }
+
+    private static Optional<RenderFailure> failure(Phase phase, String what, List<ProxyProblem> problems) {
+        return Optional.of(new RenderFailure(
+                phase,
+                problems.stream().map(problem -> RenderError.of(what, problem)).toList()));
     }
 }

@@ -1,5 +1,7 @@
 package io.fleetgate.rollout.desired.state;
 
+import java.util.List;
+import io.fleetgate.rollout.reference.Finalizers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.FleetObject;
 import java.util.Optional;
@@ -53,6 +55,19 @@ public sealed interface ObjectState {
     /** An object that the operator creates under a name that is free. */
     static ObjectState created(Draft draft) {
         return new Created(draft, Optional.empty());
+    }
+
+    /** An object that is no longer needed. It is absent, unless it has a foreign finalizer. */
+    static ObjectState deleted(FleetObject<?> object) {
+        List<String> foreign = Finalizers.foreign(object).toList();
+        return foreign.isEmpty() ? ABSENT : held(object, DesiredStatus.finalizers(foreign));
+    }
+
+    /** The state of an object whose deletion is requested, now or earlier, and is blocked. */
+    static ObjectState held(FleetObject<?> object, DesiredStatus desiredStatus) {
+        return object.isTerminating()
+                ? new Stored(object, desiredStatus)
+                : new Leaving(object, desiredStatus);
     }
 
     /** A stored object that stays unchanged. */
