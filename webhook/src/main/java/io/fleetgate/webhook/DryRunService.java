@@ -1,5 +1,6 @@
 package io.fleetgate.webhook;
 
+import io.fleetgate.webhook.dryrun.DryRunOutcome;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.memory.Capacity;
 import io.fleetgate.dryrun.authz.VisiblePlanner;
@@ -16,7 +17,6 @@ import io.fleetgate.webhook.api.PageRoutes;
 import io.fleetgate.webhook.config.AccessConfig;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.dryrun.DryRunExecutor;
-import io.fleetgate.webhook.dryrun.DryRunObserver;
 import io.fleetgate.webhook.dryrun.DryRunRoutes;
 import io.fleetgate.webhook.dryrun.ExplainRoutes;
 import io.fleetgate.webhook.dryrun.PlanMemory;
@@ -52,7 +52,7 @@ final class DryRunService implements Consumer<RoutesConfig>, AutoCloseable {
             Sources sources,
             WatchedValidators validators,
             Uploads uploads,
-            DryRunObserver observer) {
+            Consumer<DryRunOutcome> observer) {
         DryRunExecutor executor = new DryRunExecutor(
                 threads, new PlanMemory(() -> memoryForPlans(sources.feed())), config.dryRunTimeout());
         DryRunRoutes.Planners planners = (permissions, time, budget, dryRun) -> {

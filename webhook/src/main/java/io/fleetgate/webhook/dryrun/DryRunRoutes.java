@@ -1,5 +1,6 @@
 package io.fleetgate.webhook.dryrun;
 
+import java.util.function.Consumer;
 import io.fleetgate.api.catalog.FleetgateKinds;
 import io.fleetgate.core.document.Document;
 import io.fleetgate.core.store.UndecidableException;
@@ -20,7 +21,6 @@ import io.fleetgate.dryrun.request.DryRunOptions;
 import io.fleetgate.dryrun.request.RefusedException;
 import io.fleetgate.webhook.api.Endpoint;
 import io.fleetgate.webhook.api.Parameter;
-import io.fleetgate.webhook.dryrun.DryRunObserver.Outcome;
 import io.fleetgate.webhook.http.Body;
 import io.fleetgate.webhook.http.ClockDeadline;
 import io.fleetgate.webhook.http.CompressedResponse;
@@ -42,7 +42,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code POST /v1/dry-run}. Returns HTTP 200 for every verdict, and 400 only for malformed input. */
-public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor executor, DryRunObserver observer) {
+public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor executor, Consumer<DryRunOutcome> observer) {
     private static final Logger LOG = LoggerFactory.getLogger(DryRunRoutes.class);
     private static final int FIRST_SERVER_ERROR = 500;
     private static final Parameter COLOR =
@@ -59,7 +59,7 @@ public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor ex
     }
 
     /** The only part of a plan that is retained while the client reads the response. */
-    private record Written(Outcome outcome, Map<String, String> headers, CompressedResponse body) {}
+    private record Written(DryRunOutcome outcome, Map<String, String> headers, CompressedResponse body) {}
 
     public Endpoint endpoint() {
         Stream<Parameter> options = Stream.of(DryRunOption.values())
@@ -80,22 +80,22 @@ public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor ex
         try {
             return dryRun(context, permissions, format).name().toLowerCase(Locale.ROOT);
         } catch (RefusedException e) {
-            observer.answered(Outcome.REFUSED);
+            observer.accept(DryRunOutcome.REFUSED);
             throw (e.part() == RefusedException.Part.OPTIONS ? ErrorCode.MALFORMED_REQUEST : ErrorCode.MALFORMED_BODY)
                     .refusal(String.valueOf(e.getMessage()));
         } catch (ForbiddenException | PlanTooLargeException e) {
-            observer.answered(Outcome.REFUSED);
+            observer.accept(DryRunOutcome.REFUSED);
             throw e;
         } catch (ProblemException e) {
-            observer.answered(e.problem().status() < FIRST_SERVER_ERROR ? Outcome.REFUSED : Outcome.UNDECIDED);
+            observer.accept(e.problem().status() < FIRST_SERVER_ERROR ? DryRunOutcome.REFUSED : DryRunOutcome.UNDECIDED);
             throw e;
         } catch (UndecidableException e) {
-            observer.answered(Outcome.UNDECIDED);
+            observer.accept(DryRunOutcome.UNDECIDED);
             throw e;
         }
     }
 
-    private Outcome dryRun(Context context, CallerPermissions permissions, PlanFormat format) throws Exception {
+    private DryRunOutcome dryRun(Context context, CallerPermissions permissions, PlanFormat format) throws Exception {
         ClockDeadline time = ClockDeadline.of(executor.limit());
         DryRunOptions options = new DryRunOptions(Stream.of(DryRunOption.values())
                 .collect(Collectors.toMap(option -> option, option -> context.queryParams(option.wireName()))));
@@ -113,7 +113,7 @@ public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor ex
                             planner -> new DryRun(planner, DryRunRoutes::reviewed, options)
                                     .plan(body.buffer(), body.length()));
                     return new Written(
-                            Outcome.of(plan),
+                            DryRunOutcome.of(plan),
                             Stream.of(PlanHeader.values())
                                     .collect(Collectors.toMap(PlanHeader::wireName, header -> header.of(plan))),
                             CompressedResponse.of(rest ->
@@ -121,7 +121,7 @@ public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor ex
                 });
             }
             share.shrinkTo(written.body().size());
-            observer.answered(written.outcome());
+            observer.accept(written.outcome());
             send(context.contentType(format.contentType()), written);
             return written.outcome();
         }

@@ -1,6 +1,6 @@
 package io.fleetgate.webhook.metrics;
 
-import io.fleetgate.webhook.dryrun.DryRunObserver;
+import io.fleetgate.webhook.dryrun.DryRunOutcome;
 import io.fleetgate.webhook.tls.ServedCertificates;
 import io.fleetgate.webhook.watched.SkippedReviews;
 import io.javalin.config.RoutesConfig;
@@ -65,9 +65,9 @@ public final class Metrics implements Consumer<RoutesConfig> {
     }
 
     /** Counts {@code /v1/dry-run} responses. Every outcome is registered at once, so that it is exported from zero. */
-    public DryRunObserver dryRunObserver() {
-        Map<DryRunObserver.Outcome, Counter> counters = new EnumMap<>(DryRunObserver.Outcome.class);
-        for (DryRunObserver.Outcome outcome : DryRunObserver.Outcome.values()) {
+    public Consumer<DryRunOutcome> dryRunObserver() {
+        Map<DryRunOutcome, Counter> counters = new EnumMap<>(DryRunOutcome.class);
+        for (DryRunOutcome outcome : DryRunOutcome.values()) {
             Counter.Builder plans = Counter.builder("fleetgate.dry.run.plans")
                     .description("Dry-run requests by outcome.")
                     .tag("outcome", outcome.name().toLowerCase(Locale.ROOT));
