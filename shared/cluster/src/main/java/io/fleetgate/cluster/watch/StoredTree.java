@@ -1,5 +1,6 @@
 package io.fleetgate.cluster.watch;
 
+import io.fleetgate.core.object.LastApplied;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,7 +18,7 @@ public final class StoredTree {
     /** Objects are later walked recursively, so deeper nesting could overflow the stack. */
     public static final int MAX_NESTING = 500;
 
-    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+    
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final JsonParser json;
@@ -78,7 +79,7 @@ public final class StoredTree {
     /** Removes the last-applied annotation of {@code kubectl apply}. */
     public static void removeLastApplied(ObjectNode metadata) {
         if (metadata.get("annotations") instanceof ObjectNode annotations
-                && annotations.remove(LAST_APPLIED) != null
+                && annotations.remove(LastApplied.ANNOTATION) != null
                 && annotations.isEmpty()) {
             metadata.remove("annotations");
         }

@@ -15,7 +15,7 @@ public final class ExplanationJson {
                 .put("apiVersion", "fleetgate.io/v1")
                 .put("kind", "Explanation")
                 .put("target", resolution.target().toString());
-        node.set("candidates", Json.array(explanation.outcomes(), BindingOutcomeJson::of));
+        node.set("candidates", Json.array(explanation.outcomes(), ResolutionJson::outcome));
         node.set("accepted", Json.array(resolution.accepted(), winner -> winner(resolution, winner)));
         node.set("rejected", Json.array(resolution.rejected(), ResolutionJson::rejected));
         resolution.absent().forEach(node.putArray("absent")::add);

@@ -51,7 +51,7 @@ public final class PlacementSummaryJson {
     }
 
     private static ObjectNode placement(Placement placement) {
-        ObjectNode node = BindingOutcomeJson.of(placement.outcome())
+        ObjectNode node = ResolutionJson.outcome(placement.outcome())
                 .put("target", placement.target().toString());
         return placement.isPaused() ? node.put("paused", true) : node;
     }

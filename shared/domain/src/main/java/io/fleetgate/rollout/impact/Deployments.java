@@ -46,14 +46,13 @@ public final class Deployments {
                         "",
                         Reason.TARGETS_SWITCH,
                         "switches " + Rollout.switches(rollouts, MAX_SWITCHES) + ": " + switched.targetNames()
-                                + successor(),
-                        ""));
+                                + successor()));
     }
 
     private Optional<Problem> gains() {
         return summary(TargetChange.GAIN)
                 .map(gained -> Problem.warning(
-                        "", Reason.TARGETS_GAIN, "deploys " + gained.names() + " " + gained.where(), ""));
+                        "", Reason.TARGETS_GAIN, "deploys " + gained.names() + " " + gained.where()));
     }
 
     private static Optional<Problem> waiting(ChangeImpact impact) {
