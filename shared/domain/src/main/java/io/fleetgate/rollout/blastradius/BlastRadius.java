@@ -43,7 +43,7 @@ public final class BlastRadius {
      */
     public List<Problem> problems(ChangeImpact alone, ChangeImpact together) {
         SortedSet<Undeployed> loss = Undeployed.of(alone.transitions());
-        List<ProfileLoss> exceeding = ProfileLosses.exceeding(alone.base(), loss, limits);
+        List<ProfileLoss> exceeding = ProfileLoss.exceeding(alone.base(), loss, limits);
         if (exceeding.isEmpty()) {
             return List.of();
         }
@@ -66,12 +66,12 @@ public final class BlastRadius {
      */
     public Optional<AccumulatedLoss> accumulated(
             ResolvedFleet base, Collection<Transition> together, Stream<ChangeImpact> alone) {
-        List<ProfileLoss> exceeding = ProfileLosses.exceeding(base, Undeployed.of(together), limits);
+        List<ProfileLoss> exceeding = ProfileLoss.exceeding(base, Undeployed.of(together), limits);
         if (exceeding.isEmpty()) {
             return Optional.empty();
         }
         Set<ObjectKey> byOne = alone.flatMap(
-                        impact -> ProfileLosses.exceeding(base, Undeployed.of(impact.transitions()), limits).stream())
+                        impact -> ProfileLoss.exceeding(base, Undeployed.of(impact.transitions()), limits).stream())
                 .map(ProfileLoss::profile)
                 .collect(Collectors.toSet());
         List<ProfileLoss> bySeveral = exceeding.stream()

@@ -1,5 +1,6 @@
 package io.fleetgate.templates.validationtests;
 
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.haptic.ValidationTest;
 import io.fleetgate.core.store.UndecidableException;
@@ -61,11 +62,11 @@ public final class ValidationTests {
         return new TestReport(names().stream().map(this::run).toList());
     }
 
-    /** Runs all tests with the runner, in any order. */
-    public TestReport run(TestRunner runner) {
+    /** Runs all tests with the runner. It returns the results in any order, and omits tests that did not run in time. */
+    public TestReport run(Function<List<Supplier<TestResult>>, List<TestResult>> runner) {
         return TestReport.of(
                 names(),
-                runner.runAll(names().stream()
+                runner.apply(names().stream()
                         .map(name -> (Supplier<TestResult>) () -> run(name))
                         .toList()));
     }
