@@ -62,10 +62,7 @@ public record InputDocument(String file, Document document, boolean hasOwnNamesp
 
     /** Group and kind; two versions of one object are the same object. */
     public GroupKind groupKind() {
-        int slash = apiVersion().indexOf('/');
-        return new GroupKind(
-                slash < 0 ? "" : apiVersion().substring(0, slash),
-                document.json().path("kind").asText());
+        return GroupKind.of(document.json());
     }
 
     /** Namespace and name as written. */
