@@ -1,6 +1,5 @@
 package io.fleetgate.webhook;
 
-import io.fleetgate.webhook.dryrun.DryRunOutcome;
 import io.fleetgate.cluster.ClusterClient;
 import io.fleetgate.cluster.memory.Capacity;
 import io.fleetgate.dryrun.authz.VisiblePlanner;
@@ -17,6 +16,7 @@ import io.fleetgate.webhook.api.PageRoutes;
 import io.fleetgate.webhook.config.AccessConfig;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.dryrun.DryRunExecutor;
+import io.fleetgate.webhook.dryrun.DryRunOutcome;
 import io.fleetgate.webhook.dryrun.DryRunRoutes;
 import io.fleetgate.webhook.dryrun.ExplainRoutes;
 import io.fleetgate.webhook.dryrun.PlanMemory;

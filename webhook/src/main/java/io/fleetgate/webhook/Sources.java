@@ -1,6 +1,5 @@
 package io.fleetgate.webhook;
 
-import io.fleetgate.webhook.rules.CurrentRules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fleetgate.admission.Feature;
@@ -37,6 +36,7 @@ import io.fleetgate.webhook.feed.DirectoryFeed;
 import io.fleetgate.webhook.feed.Feed;
 import io.fleetgate.webhook.feed.FieldManagers;
 import io.fleetgate.webhook.feed.LoadWarnings;
+import io.fleetgate.webhook.rules.CurrentRules;
 import io.fleetgate.webhook.rules.RulesConfigMap;
 import io.fleetgate.webhook.rules.RulesFile;
 import io.fleetgate.webhook.watched.ClusterWatchedFeed;

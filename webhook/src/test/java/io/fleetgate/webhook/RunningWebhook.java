@@ -1,6 +1,5 @@
 package io.fleetgate.webhook;
 
-import io.fleetgate.webhook.rules.CurrentRules;
 import io.fleetgate.admission.AdmissionRules;
 import io.fleetgate.admission.Verdict;
 import io.fleetgate.api.solar.SolarKinds;
@@ -15,6 +14,7 @@ import io.fleetgate.rollout.desired.FleetIndexes;
 import io.fleetgate.rollout.resolution.RolloutPolicy;
 import io.fleetgate.webhook.config.WebhookConfig;
 import io.fleetgate.webhook.feed.Feed;
+import io.fleetgate.webhook.rules.CurrentRules;
 import io.fleetgate.webhook.tls.ServedCertificates;
 import io.fleetgate.webhook.validate.ChangeValidator;
 import io.fleetgate.webhook.watched.StaticWatchedFeed;
@@ -98,7 +98,9 @@ final class RunningWebhook implements AutoCloseable {
                         new ServedCertificates(
                                 config.certificates(), config.admission().clientCa()),
                         new Sources(
-                                feed, StaticWatchedFeed.of(List.of(), List.of(), config.scope()), CurrentRules.defaults()),
+                                feed,
+                                StaticWatchedFeed.of(List.of(), List.of(), config.scope()),
+                                CurrentRules.defaults()),
                         validator),
                 certificates);
     }

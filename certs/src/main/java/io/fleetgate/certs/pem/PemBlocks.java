@@ -1,13 +1,12 @@
 package io.fleetgate.certs.pem;
 
-import java.util.function.Function;
-import io.fleetgate.certs.pem.PemContent.Decoded;
 import io.fleetgate.certs.pem.PemContent.Unreadable;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.bouncycastle.util.encoders.DecoderException;
 import org.bouncycastle.util.io.pem.PemObject;

@@ -1,6 +1,5 @@
 package io.fleetgate.certs.pem;
 
-import io.fleetgate.certs.pem.PemContent.Decoded;
 import io.fleetgate.certs.pem.PemContent.Unreadable;
 import java.security.PrivateKey;
 import java.util.List;

@@ -86,8 +86,9 @@ class PemPrivateKeysTest {
     @ParameterizedTest
     @MethodSource("everyForm")
     void damagedContentNeverThrows(String pem, KeyPair original) {
-        PemObject whole =
-                ((Decoded<List<PemObject>>) PemBlocks.read(pem, Decoded::new)).value().getLast();
+        PemObject whole = ((Decoded<List<PemObject>>) PemBlocks.read(pem, Decoded::new))
+                .value()
+                .getLast();
         Random random = new Random(25);
 
         for (int round = 0; round < 500; round++) {

@@ -4,7 +4,6 @@ import io.fleetgate.cluster.files.InputException;
 import io.fleetgate.cluster.files.InputReader;
 import io.fleetgate.core.input.InputFile;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

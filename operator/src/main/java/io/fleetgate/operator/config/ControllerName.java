@@ -1,9 +1,9 @@
 package io.fleetgate.operator.config;
 
-import io.fleetgate.core.write.Step;
-import io.fleetgate.core.object.Kind;
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.admission.Feature;
+import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.write.Step;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;

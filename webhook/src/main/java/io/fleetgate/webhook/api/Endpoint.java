@@ -1,11 +1,11 @@
 package io.fleetgate.webhook.api;
 
 import io.fleetgate.core.text.PrintableText;
-import io.fleetgate.webhook.http.ErrorCode;
 import io.fleetgate.dryrun.authz.CallerPermissions;
 import io.fleetgate.dryrun.report.PlanFormat;
 import io.fleetgate.webhook.access.AuthenticationFilter;
 import io.fleetgate.webhook.http.Accept;
+import io.fleetgate.webhook.http.ErrorCode;
 import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
@@ -66,7 +66,7 @@ public record Endpoint(
 
     /** A misspelled parameter would otherwise silently change the response. */
     private void rejectUnknownParameters(Context context) {
-List<String> known = allParameters().stream().map(Parameter::name).toList();
+        List<String> known = allParameters().stream().map(Parameter::name).toList();
         context.queryParamMap().keySet().stream()
                 .filter(name -> !name.isEmpty() && !known.contains(name))
                 .sorted()

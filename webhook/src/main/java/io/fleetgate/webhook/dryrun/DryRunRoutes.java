@@ -1,6 +1,5 @@
 package io.fleetgate.webhook.dryrun;
 
-import java.util.function.Consumer;
 import io.fleetgate.api.catalog.FleetgateKinds;
 import io.fleetgate.core.document.Document;
 import io.fleetgate.core.store.UndecidableException;
@@ -35,6 +34,7 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** {@code POST /v1/dry-run}. Returns HTTP 200 for every verdict, and 400 only for malformed input. */
-public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor executor, Consumer<DryRunOutcome> observer) {
+public record DryRunRoutes(
+        Planners planners, Uploads uploads, DryRunExecutor executor, Consumer<DryRunOutcome> observer) {
     private static final Logger LOG = LoggerFactory.getLogger(DryRunRoutes.class);
     private static final int FIRST_SERVER_ERROR = 500;
     private static final Parameter COLOR =
@@ -87,7 +88,8 @@ public record DryRunRoutes(Planners planners, Uploads uploads, DryRunExecutor ex
             observer.accept(DryRunOutcome.REFUSED);
             throw e;
         } catch (ProblemException e) {
-            observer.accept(e.problem().status() < FIRST_SERVER_ERROR ? DryRunOutcome.REFUSED : DryRunOutcome.UNDECIDED);
+            observer.accept(
+                    e.problem().status() < FIRST_SERVER_ERROR ? DryRunOutcome.REFUSED : DryRunOutcome.UNDECIDED);
             throw e;
         } catch (UndecidableException e) {
             observer.accept(DryRunOutcome.UNDECIDED);

@@ -23,7 +23,6 @@ import java.util.stream.Collectors;
  */
 public record DirectoryFeed(Snapshot snapshot, List<FiledObject> objects, List<String> skipped) implements Feed {
 
-
     /**
      * Reads a directory.
      *
@@ -60,9 +59,6 @@ public record DirectoryFeed(Snapshot snapshot, List<FiledObject> objects, List<S
                 objects,
                 files.notes());
     }
-
-
-
 
     @Override
     public List<String> missing() {

@@ -1,9 +1,9 @@
 package io.fleetgate.webhook.http;
 
-import java.io.InputStream;
 import io.javalin.http.Context;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;

@@ -90,9 +90,7 @@ public final class Admission {
         }
         if (request.operation() == Operation.CREATE && CanaryObject.isLease(request.groupKind(), request.name())) {
             return Verdict.of(List.of(Problem.invalid(
-                    "metadata.name",
-                    "is reserved for Fleetgate's canary request",
-                    "use another name")));
+                    "metadata.name", "is reserved for Fleetgate's canary request", "use another name")));
         }
         Optional<Kind<?>> kind = kinds.find(request.groupKind());
         ResponseDeadline time = new ClockDeadline(exchange.deadlineNanos() - RESPONSE_NANOS);

@@ -73,10 +73,7 @@ final class Exchange implements Deadlines.Watched {
     /** Sends the AdmissionReview. Requires {@link #claim}. */
     void send(Verdict verdict) throws IOException {
         byte[] body = ReviewWriter.write(uid(), verdict);
-        count(
-                verdict instanceof Verdict.Allowed
-                        ? AdmissionMetrics.Outcome.ALLOWED
-                        : AdmissionMetrics.Outcome.DENIED);
+        count(verdict instanceof Verdict.Allowed ? AdmissionMetrics.Outcome.ALLOWED : AdmissionMetrics.Outcome.DENIED);
         metrics.decided(verdict);
         if (verdict instanceof Verdict.Denied denied) {
             review.ifPresent(request -> log.denied(request, denied.problems()));
@@ -117,7 +114,6 @@ final class Exchange implements Deadlines.Watched {
     }
 
     private void count(AdmissionMetrics.Outcome outcome) {
-        metrics.answered(
-                review.map(AdmissionRequest::groupKind).orElse(null), outcome, System.nanoTime() - startNanos);
+        metrics.answered(review.map(AdmissionRequest::groupKind).orElse(null), outcome, System.nanoTime() - startNanos);
     }
 }

@@ -4,23 +4,17 @@ import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Deadline;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.output.ConfigChecks;
-import io.fleetgate.templates.preview.LiveCluster;
 import io.fleetgate.templates.schema.PublishedApis;
 import io.fleetgate.templates.scope.ConfigScope;
 import io.fleetgate.templates.validation.ConfigCheck;
 import io.fleetgate.templates.validationtests.TestReport;
 import io.fleetgate.templates.watched.ResourceReader;
 import io.fleetgate.webhook.http.ResponseDeadline;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The admission checks for a dry-run request. They use the request's deadline, which is also the plan's. */
 record RequestChecks(
-        Checks checks,
-        TestReports reports,
-        RenderLimiter limiter,
-        ResourceReader reader,
-        ResponseDeadline time)
+        Checks checks, TestReports reports, RenderLimiter limiter, ResourceReader reader, ResponseDeadline time)
         implements ConfigChecks {
 
     @Override

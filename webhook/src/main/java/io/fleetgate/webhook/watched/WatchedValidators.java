@@ -1,12 +1,12 @@
 package io.fleetgate.webhook.watched;
 
-import java.util.List;
 import io.fleetgate.dryrun.plan.rendered.WatchedConfigs;
 import io.fleetgate.templates.scope.ScopePolicy;
 import io.fleetgate.templates.watched.ResourceReader;
 import io.fleetgate.webhook.http.ResponseDeadline;
 import io.fleetgate.webhook.validate.CallerTrust;
 import io.fleetgate.webhook.validate.ResourceValidator;
+import java.util.List;
 
 /** Creates a validator for each request, bound to the configs at that moment. */
 public final class WatchedValidators implements AutoCloseable {
@@ -60,7 +60,9 @@ public final class WatchedValidators implements AutoCloseable {
                 policy,
                 now.apis().names(),
                 now.apis(),
-                new RequestChecks(checks, reports, limiter, reader, time), feed.cluster(), List.of());
+                new RequestChecks(checks, reports, limiter, reader, time),
+                feed.cluster(),
+                List.of());
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.fleetgate.cluster.resource.ResourceInformers;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.operator.config.ControllerName;
 import io.fleetgate.templates.apply.MissingPermission;

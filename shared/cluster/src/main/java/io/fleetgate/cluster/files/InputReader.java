@@ -6,7 +6,6 @@ import io.fleetgate.core.input.InputFiles;
 import io.fleetgate.core.input.SkipReason;
 import io.fleetgate.core.input.Skipped;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

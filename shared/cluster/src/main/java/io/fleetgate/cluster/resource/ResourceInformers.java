@@ -118,9 +118,7 @@ public final class ResourceInformers implements AutoCloseable {
         synchronized (stores) {
             watched.values().forEach(each -> all.add(each.status()));
             labels.ifPresent(each -> all.add(new ResourceStatus(
-                    ResourceCollection.NAMESPACES.toString(),
-                    each.labels().completeness(),
-                    0)));
+                    ResourceCollection.NAMESPACES.toString(), each.labels().completeness(), 0)));
         }
         return all;
     }

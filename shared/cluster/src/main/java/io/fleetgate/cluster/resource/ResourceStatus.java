@@ -1,6 +1,5 @@
 package io.fleetgate.cluster.resource;
 
-import io.fleetgate.cluster.watch.ReadStatus;
 import io.fleetgate.core.store.Completeness;
 
 /**

@@ -19,10 +19,7 @@ record WatchedCollection(CollectionInformer informer, CollectionObjects objects,
     }
 
     ResourceStatus status() {
-        return new ResourceStatus(
-                informer.collection().toString(),
-                objects.completeness(),
-                objects.bytes());
+        return new ResourceStatus(informer.collection().toString(), objects.completeness(), objects.bytes());
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.fleetgate.cluster.watch;
 
-import io.fleetgate.core.object.LastApplied;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.cluster.read.ReadFailure;
+import io.fleetgate.core.object.LastApplied;
 import java.io.IOException;
 
 /**
@@ -18,7 +18,6 @@ public final class StoredTree {
     /** Objects are later walked recursively, so deeper nesting could overflow the stack. */
     public static final int MAX_NESTING = 500;
 
-    
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
     private final JsonParser json;

@@ -1,7 +1,6 @@
 package io.fleetgate.core.object;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** The desired form of an object. Its document is built on demand. */

@@ -23,5 +23,4 @@ public final class FieldProblems {
                     "write one of " + String.join(", ", allowed)));
         }
     }
-
 }

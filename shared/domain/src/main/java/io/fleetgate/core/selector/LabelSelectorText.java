@@ -2,7 +2,6 @@ package io.fleetgate.core.selector;
 
 import io.fleetgate.api.solar.LabelSelector;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.text.PrintableText;
 import java.util.ArrayList;
 import java.util.Arrays;

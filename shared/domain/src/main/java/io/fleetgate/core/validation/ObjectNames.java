@@ -4,7 +4,6 @@ import io.fleetgate.core.kinds.BuiltInKinds;
 import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.text.DnsLabel;
 import io.fleetgate.core.text.DnsSubdomain;
 import io.fleetgate.core.text.PrintableText;

@@ -5,7 +5,6 @@ import io.fleetgate.core.kinds.BuiltInKinds;
 import io.fleetgate.core.object.FieldName;
 import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import java.util.ArrayList;
 import java.util.List;
 

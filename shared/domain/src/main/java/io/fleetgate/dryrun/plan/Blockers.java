@@ -39,10 +39,7 @@ record Blockers(ObjectKey target, List<ConditionState> before, List<ConditionSta
 
     PlanProblem warning(String message) {
         return new PlanProblem(
-                new ObjectId(SolarKinds.TARGET, target),
-                Problem.warning("", Reason.RENDERING_BLOCKED, message),
-                0,
-                0);
+                new ObjectId(SolarKinds.TARGET, target), Problem.warning("", Reason.RENDERING_BLOCKED, message), 0, 0);
     }
 
     private PlanProblem warning(ConditionState condition) {

@@ -1,6 +1,5 @@
 package io.fleetgate.dryrun.plan;
 
-import io.fleetgate.core.text.PrintableText;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.GroupKind;
 import io.fleetgate.core.object.Kind;
@@ -9,6 +8,7 @@ import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.store.Change;
 import io.fleetgate.core.store.ChangeSet;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.core.text.PrintableText;
 import io.fleetgate.core.validation.ObjectNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,7 +106,8 @@ final class Proposed {
         return after.metadata().finalizers().stream()
                 .filter(finalizer -> stored.isTerminating() && !known.contains(finalizer))
                 .findFirst()
-                .map(finalizer -> Problem.invalid("metadata.finalizers",
+                .map(finalizer -> Problem.invalid(
+                        "metadata.finalizers",
                         PrintableText.quoted(finalizer) + " cannot be added to an object that is being deleted",
                         "remove the new finalizer from the document"));
     }

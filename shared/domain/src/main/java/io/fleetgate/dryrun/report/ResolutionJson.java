@@ -1,13 +1,13 @@
 package io.fleetgate.dryrun.report;
 
-import io.fleetgate.rollout.explain.VerifiedFix;
-import io.fleetgate.rollout.explain.SuggestedFix;
-import io.fleetgate.rollout.explain.FixStep;
-import io.fleetgate.rollout.explain.BindingOutcome;
-import io.fleetgate.rollout.binding.EffectiveBinding;
-import io.fleetgate.core.object.ObjectId;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.fleetgate.core.object.ObjectId;
+import io.fleetgate.rollout.binding.EffectiveBinding;
 import io.fleetgate.rollout.conflict.Candidate;
+import io.fleetgate.rollout.explain.BindingOutcome;
+import io.fleetgate.rollout.explain.FixStep;
+import io.fleetgate.rollout.explain.SuggestedFix;
+import io.fleetgate.rollout.explain.VerifiedFix;
 import io.fleetgate.rollout.resolution.Rejection;
 import io.fleetgate.rollout.selection.Selection;
 

@@ -46,7 +46,6 @@ public record ProfileTargets(Predicate<ObjectKey> targets, int count) {
         return targets.test(target);
     }
 
-
     private static Set<ObjectKey> bound(Snapshot snapshot, FleetObject<ProfileSpec> profile) {
         return snapshot.lookup(RolloutIndexes.BINDINGS_BY_PROFILE, profile.key()).stream()
                 .filter(binding -> EffectiveBindings.fulfils(profile, binding))

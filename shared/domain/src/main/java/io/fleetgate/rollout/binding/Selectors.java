@@ -23,7 +23,8 @@ public final class Selectors {
     /** The anti-affinity selector of a release; null if it has none. */
     public @Nullable ParsedSelector of(ReleaseSpec release) {
         LabelSelector selector = release.antiAffinity();
-return selector == null ? null : ofReleases.computeIfAbsent(release, _ -> SelectorParser.parse(selector, "spec.antiAffinity"));
+        return selector == null
+                ? null
+                : ofReleases.computeIfAbsent(release, _ -> SelectorParser.parse(selector, "spec.antiAffinity"));
     }
-
 }

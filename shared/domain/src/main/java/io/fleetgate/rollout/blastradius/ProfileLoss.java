@@ -1,20 +1,20 @@
 package io.fleetgate.rollout.blastradius;
 
-import java.util.stream.Collectors;
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import java.util.ArrayList;
-import io.fleetgate.rollout.resolution.ResolvedFleet;
-import io.fleetgate.rollout.binding.ProfileTargets;
-import io.fleetgate.rollout.binding.ProfileSelection;
-import io.fleetgate.core.rule.policy.BlastRadiusLimits;
-import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.api.solar.ProfileSpec;
+import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
+import io.fleetgate.core.rule.policy.BlastRadiusLimits;
 import io.fleetgate.core.text.FirstFew;
+import io.fleetgate.rollout.binding.ProfileSelection;
+import io.fleetgate.rollout.binding.ProfileTargets;
+import io.fleetgate.rollout.resolution.ResolvedFleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The targets of a Profile that lose its release.

@@ -1,15 +1,15 @@
 package io.fleetgate.rollout.conflict;
 
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.fleetgate.core.object.FleetObject;
-import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.ComponentVersionSpec;
+import io.fleetgate.api.solar.ReleaseSpec;
+import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.rollout.content.ReleaseContent;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

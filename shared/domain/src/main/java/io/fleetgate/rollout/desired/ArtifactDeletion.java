@@ -2,14 +2,12 @@ package io.fleetgate.rollout.desired;
 
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.SolarKinds;
-import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.core.condition.ConditionReason;
 import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
-import io.fleetgate.rollout.chart.task.Conditions;
 import io.fleetgate.rollout.desired.state.DesiredStatus;
 import io.fleetgate.rollout.desired.state.ObjectState;
 import io.fleetgate.rollout.reference.Finalizers;
@@ -72,8 +70,7 @@ final class ArtifactDeletion {
 
     /** The finalizers of an artifact whose tag still exists. */
     static List<String> ownKept(FleetObject<RenderArtifactSpec> artifact) {
-        return Finalizers.desired(
-                artifact, List.of(Finalizers.TAG_CLEANUP));
+        return Finalizers.desired(artifact, List.of(Finalizers.TAG_CLEANUP));
     }
 
     /**
@@ -88,5 +85,4 @@ final class ArtifactDeletion {
             case TagCredentials.Given _ -> Optional.empty();
         };
     }
-
 }

@@ -2,7 +2,6 @@ package io.fleetgate.rollout.desired;
 
 import static io.fleetgate.core.condition.ConditionType.COMPONENT_VERSION_RESOLVED;
 
-import io.fleetgate.rollout.conflict.Candidate;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -14,6 +13,7 @@ import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Snapshot;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.desired.state.DesiredStatus;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;

@@ -3,7 +3,6 @@ package io.fleetgate.rollout.desired;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.ObjectReference;
 import io.fleetgate.api.solar.RenderArtifactSpec;
-import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.NewObject;
 import io.fleetgate.rollout.chart.name.ChartAddress;
 import io.fleetgate.rollout.desired.state.Draft;

@@ -1,11 +1,10 @@
 package io.fleetgate.rollout.desired;
 
-import io.fleetgate.core.object.ObjectId;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.condition.StatusDocument;
+import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.rollout.binding.EffectiveBinding;
 import io.fleetgate.rollout.desired.state.Draft;
@@ -21,7 +20,7 @@ record NewBinding(EffectiveBinding.Created binding, List<ConditionState> conditi
     @Override
     public ObjectNode document() {
         ObjectNode document = new ObjectId(SolarKinds.RELEASE_BINDING, binding.key()).newDocument();
-ObjectNode metadata = document.withObjectProperty("metadata");
+        ObjectNode metadata = document.withObjectProperty("metadata");
         Finalizers.own(SolarKinds.RELEASE_BINDING).ifPresent(metadata.putArray("finalizers")::add);
         metadata.set("ownerReferences", Ownership.referencesTo(binding.profile()));
         ObjectNode spec = document.putObject("spec");

@@ -1,13 +1,12 @@
 package io.fleetgate.rollout.desired;
 
-import io.fleetgate.rollout.chart.task.Conditions;
-import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.api.solar.RenderArtifactSpec;
-import io.fleetgate.api.solar.SolarKinds;
+import io.fleetgate.api.solar.status.RenderArtifactStatus;
 import io.fleetgate.core.condition.ConditionReason;
 import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.rollout.chart.task.Conditions;
 import io.fleetgate.rollout.desired.state.DesiredStatus;
 import io.fleetgate.rollout.desired.state.ObjectState;
 import io.fleetgate.rollout.reference.Finalizers;
@@ -32,12 +31,13 @@ public final class TagFailure {
                                 ConditionState.holds(
                                         ConditionType.DELETION_BLOCKED,
                                         ConditionReason.HELD_BY_FINALIZER,
-                                        DeletionBlock.untilTheTagIsDeleted(
-                                                List.of(Finalizers.TAG_CLEANUP))))));
+                                        DeletionBlock.untilTheTagIsDeleted(List.of(Finalizers.TAG_CLEANUP))))));
     }
 
     /** Whether the status of an artifact reports that its tag could not be deleted. */
     public static boolean isReported(FleetObject<RenderArtifactSpec> artifact) {
-        return RenderArtifactStatus.of(artifact.status()).conditions().stream().anyMatch(condition -> Conditions.isOf(condition, ConditionType.OCI_CLEANUP) && Conditions.fails(condition));
+        return RenderArtifactStatus.of(artifact.status()).conditions().stream()
+                .anyMatch(condition ->
+                        Conditions.isOf(condition, ConditionType.OCI_CLEANUP) && Conditions.fails(condition));
     }
 }

@@ -1,10 +1,10 @@
 package io.fleetgate.rollout.explain;
 
-import io.fleetgate.core.object.ObjectId;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.Kind;
+import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.LabelEdit;
 import io.fleetgate.core.store.Snapshot;
@@ -101,7 +101,6 @@ final class FixSteps {
         }
         return key;
     }
-
 
     private static FixStep patchRelease(ObjectKey release, Consumer<ObjectNode> content, String sentence) {
         ObjectNode patch = JsonNodeFactory.instance.objectNode();

@@ -51,8 +51,8 @@ public final class Deployments {
 
     private Optional<Problem> gains() {
         return summary(TargetChange.GAIN)
-                .map(gained -> Problem.warning(
-                        "", Reason.TARGETS_GAIN, "deploys " + gained.names() + " " + gained.where()));
+                .map(gained ->
+                        Problem.warning("", Reason.TARGETS_GAIN, "deploys " + gained.names() + " " + gained.where()));
     }
 
     private static Optional<Problem> waiting(ChangeImpact impact) {

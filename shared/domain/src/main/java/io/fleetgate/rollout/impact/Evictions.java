@@ -38,8 +38,7 @@ final class Evictions {
     }
 
     private static Stream<Candidate> gone(Transition transition) {
-        return Stream.concat(
-                transition.lost().stream(), transition.switched().stream());
+        return Stream.concat(transition.lost().stream(), transition.switched().stream());
     }
 
     private static Set<ObjectKey> losers(Transition transition) {

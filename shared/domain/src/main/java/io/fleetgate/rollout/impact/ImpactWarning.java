@@ -1,11 +1,11 @@
 package io.fleetgate.rollout.impact;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.policy.Rule;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**

@@ -27,8 +27,6 @@ public record Transition(
         List<Candidate> lost,
         List<Candidate> switched) {
 
-    
-
     public static Transition of(ResolvedFleet base, ResolvedFleet overlay, ObjectKey target) {
         ResolvedTarget before = base.target(target);
         ResolvedTarget after = overlay.target(target);

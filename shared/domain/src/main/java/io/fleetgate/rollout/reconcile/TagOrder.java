@@ -49,8 +49,7 @@ final class TagOrder {
             return deletion;
         }
         List<String> stored = object.metadata().finalizers();
-        List<String> holding = Finalizers.desired(
-                object, List.of(Finalizers.TAG_CLEANUP));
+        List<String> holding = Finalizers.desired(object, List.of(Finalizers.TAG_CLEANUP));
         return holding.equals(stored) ? deletion : new Step.SetFinalizers(object, holding);
     }
 
@@ -59,7 +58,6 @@ final class TagOrder {
                 && Finalizers.hasItsTag(write.object())
                 && !write.finalizers().contains(Finalizers.TAG_CLEANUP);
     }
-
 
     /** Empty if the registry must not be contacted. */
     private Optional<TagStep.DeleteTag> deleteTag(FleetObject<RenderArtifactSpec> artifact, Step.SetFinalizers write) {

@@ -1,16 +1,13 @@
 package io.fleetgate.rollout.reconcile;
 
-import io.fleetgate.rollout.desired.TagFailure;
 import io.fleetgate.api.solar.RenderArtifactSpec;
-import io.fleetgate.api.solar.status.RenderArtifactStatus;
-import io.fleetgate.core.condition.ConditionType;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.core.write.Step;
 import io.fleetgate.rollout.chart.artifact.RegistryOptions;
 import io.fleetgate.rollout.chart.artifact.TagCredentials;
-import io.fleetgate.rollout.chart.task.Conditions;
 import io.fleetgate.rollout.desired.Superseded;
+import io.fleetgate.rollout.desired.TagFailure;
 import io.fleetgate.rollout.reference.Finalizers;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,5 @@
 package io.fleetgate.rollout.reconcile;
 
-import java.util.stream.Stream;
-import java.util.Collection;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.solar.ReleaseBindingSpec;
@@ -22,6 +20,7 @@ import io.fleetgate.rollout.desired.Finalization;
 import io.fleetgate.rollout.reference.Ownership;
 import io.fleetgate.rollout.reference.References;
 import io.fleetgate.rollout.resolution.ResolvedFleet;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -132,7 +131,8 @@ final class WriteOrder {
     }
 
     private boolean isTerminatingWithTasks(ObjectKey target) {
-        return isTerminating(SolarKinds.TARGET, target) && isAnyLeft(snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target));
+        return isTerminating(SolarKinds.TARGET, target)
+                && isAnyLeft(snapshot.lookup(RenderIndexes.TASKS_BY_TARGET, target));
     }
 
     private boolean isTerminating(Kind<?> kind, ObjectKey key) {

@@ -1,6 +1,5 @@
 package io.fleetgate.rollout.resolution;
 
-import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.api.solar.ComponentVersionSpec;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
@@ -10,6 +9,7 @@ import io.fleetgate.core.object.Part;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.binding.Selectors;
+import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class FieldRules {
     private FieldRules() {}
 
-
     static void validSelector(@Nullable LabelSelector selector, String path, Consumer<Problem> problems) {
         if (selector != null && SelectorParser.parse(selector, path) instanceof ParsedSelector.Invalid(var found)) {
             found.forEach(problems);

@@ -1,9 +1,9 @@
 package io.fleetgate.rollout.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.solar.ReleaseSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.CelRule;
@@ -50,7 +50,8 @@ final class ReleaseRules {
     }
 
     private static void componentVersion(FleetObject<ReleaseSpec> release, Consumer<Problem> problems) {
-        FieldProblems.requireSet(release.spec().componentVersionRef().name(), "spec.componentVersionRef.name", problems);
+        FieldProblems.requireSet(
+                release.spec().componentVersionRef().name(), "spec.componentVersionRef.name", problems);
     }
 
     private static void antiAffinity(FleetObject<ReleaseSpec> release, Consumer<Problem> problems) {

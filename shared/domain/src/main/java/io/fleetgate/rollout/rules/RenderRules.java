@@ -1,12 +1,12 @@
 package io.fleetgate.rollout.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.solar.RenderArtifactSpec;
 import io.fleetgate.api.solar.RenderBindingSpec;
 import io.fleetgate.api.solar.RenderTaskSpec;
 import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.rule.CelRule;

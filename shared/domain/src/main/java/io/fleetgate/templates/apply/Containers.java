@@ -6,7 +6,6 @@ import java.util.Optional;
 
 /** Namespaces and CRDs: the two kinds whose deletion also deletes other objects. */
 public final class Containers {
-    
 
     private Containers() {}
 

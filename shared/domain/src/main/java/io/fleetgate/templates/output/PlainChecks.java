@@ -7,14 +7,12 @@ import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.config.rendering.ConfigRenderer;
 import io.fleetgate.templates.engine.budget.RenderLimits;
 import io.fleetgate.templates.haproxy.external.HaproxyValidator;
-import io.fleetgate.templates.preview.LiveCluster;
 import io.fleetgate.templates.schema.PublishedApis;
 import io.fleetgate.templates.scope.ConfigScope;
 import io.fleetgate.templates.validation.ConfigCheck;
 import io.fleetgate.templates.validation.ScopeRule;
 import io.fleetgate.templates.validationtests.TestReport;
 import io.fleetgate.templates.validationtests.ValidationTests;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -47,5 +45,4 @@ public record PlainChecks(LongSupplier nanoTime) implements ConfigChecks {
     public <T> T inTurn(String namespace, Supplier<T> rendering) {
         return rendering.get();
     }
-
 }

@@ -1,7 +1,7 @@
 package io.fleetgate.templates.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.Assertion;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import java.util.List;

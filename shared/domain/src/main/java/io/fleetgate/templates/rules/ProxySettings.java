@@ -1,10 +1,10 @@
 package io.fleetgate.templates.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.ControllerSettings;
 import io.fleetgate.api.haptic.DataplaneSettings;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.core.object.FieldName;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.text.GoDuration;
 import io.fleetgate.core.text.PrintableText;

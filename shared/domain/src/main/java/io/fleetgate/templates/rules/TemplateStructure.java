@@ -1,11 +1,11 @@
 package io.fleetgate.templates.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.api.haptic.PostProcessor;
 import io.fleetgate.api.haptic.TemplateFile;
 import io.fleetgate.core.object.FieldName;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.templates.config.EntryLimit;

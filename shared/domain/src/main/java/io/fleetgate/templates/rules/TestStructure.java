@@ -1,9 +1,9 @@
 package io.fleetgate.templates.rules;
 
-import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.api.haptic.HAProxyTemplateConfigSpec;
 import io.fleetgate.api.haptic.ValidationTest;
 import io.fleetgate.core.object.FieldName;
+import io.fleetgate.core.problem.FieldProblems;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.text.PrintableText;

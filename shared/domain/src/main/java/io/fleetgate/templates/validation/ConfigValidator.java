@@ -1,7 +1,6 @@
 package io.fleetgate.templates.validation;
 
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.templates.config.CompiledConfig;
 import io.fleetgate.templates.config.ConfigCompiler;
@@ -123,5 +122,4 @@ public final class ConfigValidator {
         ResourceStores known = stores.apply(scope.narrow(config.watches()));
         return check.check(config, RenderInput.of(secrets.recorded(known.views())), Manifests.NONE);
     }
-
 }

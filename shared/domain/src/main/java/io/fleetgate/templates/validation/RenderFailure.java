@@ -1,8 +1,8 @@
 package io.fleetgate.templates.validation;
 
-import io.fleetgate.templates.haproxy.external.ExternalVerdict;
-import io.fleetgate.templates.haproxy.ProxyProblem;
 import io.fleetgate.core.store.UndecidableException;
+import io.fleetgate.templates.haproxy.ProxyProblem;
+import io.fleetgate.templates.haproxy.external.ExternalVerdict;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.fleetgate.templates.validation;
 
-import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
 import io.fleetgate.core.problem.Reason;
+import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.templates.redaction.Redaction;
 import io.fleetgate.templates.redaction.SecretReads;
 import java.util.List;
@@ -85,7 +85,8 @@ public final class RenderProblems {
 
     /** The warning for a config that cannot be rendered, for example because its watched objects are unknown. */
     public static Problem notRendered(UndecidableException why) {
-        return Problem.warning("spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage());
+        return Problem.warning(
+                "spec.watchedResources", Reason.NOT_COMPUTED, "nothing was rendered: " + why.getMessage());
     }
 
     /** The warning for callers in the namespace of a config that was already broken. */

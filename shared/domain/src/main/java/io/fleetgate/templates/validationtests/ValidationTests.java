@@ -1,6 +1,5 @@
 package io.fleetgate.templates.validationtests;
 
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fleetgate.api.haptic.ValidationTest;
 import io.fleetgate.core.store.UndecidableException;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.api.Quantity;
 import io.fleetgate.core.object.FieldName;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.selector.LabelSyntax;
 import io.fleetgate.core.text.PrintableText;
 import java.util.function.Consumer;

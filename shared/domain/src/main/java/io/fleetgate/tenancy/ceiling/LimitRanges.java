@@ -75,9 +75,7 @@ public final class LimitRanges {
                 item.defaultLimit().isEmpty() && item.defaultRequest().isEmpty()
                         ? Optional.empty()
                         : Optional.of(Problem.invalid(
-                                path,
-                                "type Pod does not support defaults",
-                                "set them on type Container"));
+                                path, "type Pod does not support defaults", "set them on type Container"));
             case "PersistentVolumeClaim" ->
                 item.min().containsKey("storage") || item.max().containsKey("storage")
                         ? Optional.empty()

@@ -104,9 +104,7 @@ public record Claim(FleetObject<OpenBaoTenantSpec> tenant, TenantPolicy policy) 
         Optional<PodSecurityMode> asked = PodSecurityMode.find(written);
         if (asked.isEmpty() && !written.isEmpty()) {
             return Optional.of(Problem.invalid(
-                    path,
-                    PrintableText.quoted(written) + " is not a valid mode",
-                    "use enforce or external"));
+                    path, PrintableText.quoted(written) + " is not a valid mode", "use enforce or external"));
         }
         return asked.filter(mode -> mode != podSecurity())
                 .map(_ -> Problem.error(

@@ -21,7 +21,6 @@ import io.fleetgate.fixture.Fleet;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.output.ConfigChecks;
 import io.fleetgate.templates.output.PlainChecks;
-import io.fleetgate.templates.preview.LiveCluster;
 import io.fleetgate.templates.schema.PublishedApis;
 import io.fleetgate.templates.scope.ConfigScope;
 import io.fleetgate.templates.validation.ConfigCheck;
@@ -169,8 +168,6 @@ class FirstConfigTest {
         public ConfigCheck of(ObjectKey config, ConfigScope scope, PublishedApis apis, Deadline deadline) {
             return PLAIN.of(config, scope, apis, deadline);
         }
-
-        
 
         @Override
         public TestReport test(TemplateConfig config, ConfigScope scope, Deadline deadline) {

@@ -1,15 +1,14 @@
 package io.fleetgate.dryrun.plan.rendered;
 
-import io.fleetgate.templates.validation.RenderProblems;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.problem.Problem;
-import io.fleetgate.core.problem.Reason;
 import io.fleetgate.core.store.Deadline;
 import io.fleetgate.core.store.UndecidableException;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.redaction.Redaction;
 import io.fleetgate.templates.redaction.SecretReads;
+import io.fleetgate.templates.validation.RenderProblems;
 import io.fleetgate.templates.watched.ResourceChanges;
 import io.fleetgate.templates.watched.watch.Namespaces;
 import io.fleetgate.templates.watched.watch.Watch;
@@ -134,5 +133,4 @@ public final class RenderedPlanner {
             plans.add(plan);
         });
     }
-
 }

@@ -46,7 +46,9 @@ public record WatchedConfigs(
         ScopePolicy policy,
         ResourceNames names,
         PublishedApis apis,
-        ConfigChecks checks, Optional<LiveCluster> cluster, List<Watch> proposed) {
+        ConfigChecks checks,
+        Optional<LiveCluster> cluster,
+        List<Watch> proposed) {
 
     /** No configs and no watched objects. */
     public static final WatchedConfigs NONE = new WatchedConfigs(
@@ -100,13 +102,13 @@ public record WatchedConfigs(
     /** Adds the resource names and kinds that the objects and CRDs of a change set define. */
     public WatchedConfigs naming(Collection<ObjectNode> objects) {
         ResourceNames more = names.with(objects);
-        return new WatchedConfigs(completeness, configs, resources, policy, more, apis.with(objects), checks, cluster, proposed);
+        return new WatchedConfigs(
+                completeness, configs, resources, policy, more, apis.with(objects), checks, cluster, proposed);
     }
 
     /** Replaces the configs with a subset, and replaces or removes the live cluster. */
     public WatchedConfigs with(List<TemplateConfig> some, Optional<LiveCluster> live) {
-        return new WatchedConfigs(
-                completeness, some, resources, policy, names, apis, checks, live, proposed);
+        return new WatchedConfigs(completeness, some, resources, policy, names, apis, checks, live, proposed);
     }
 
     /** All watches of a resource by stored and proposed configs. */

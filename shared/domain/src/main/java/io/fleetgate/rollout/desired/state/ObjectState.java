@@ -1,9 +1,9 @@
 package io.fleetgate.rollout.desired.state;
 
-import java.util.List;
-import io.fleetgate.rollout.reference.Finalizers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.core.object.FleetObject;
+import io.fleetgate.rollout.reference.Finalizers;
+import java.util.List;
 import java.util.Optional;
 
 /** The desired state of one object. */
@@ -65,9 +65,7 @@ public sealed interface ObjectState {
 
     /** The state of an object whose deletion is requested, now or earlier, and is blocked. */
     static ObjectState held(FleetObject<?> object, DesiredStatus desiredStatus) {
-        return object.isTerminating()
-                ? new Stored(object, desiredStatus)
-                : new Leaving(object, desiredStatus);
+        return object.isTerminating() ? new Stored(object, desiredStatus) : new Leaving(object, desiredStatus);
     }
 
     /** A stored object that stays unchanged. */

@@ -36,8 +36,8 @@ public final class ManifestReader {
     /** Maximum bytes cached for the next rendering. */
     private static final int MAX_CACHED_BYTES = 6 << 20;
 
-    private static final Problem INVALID_NAME = Problem.invalid(
-            "metadata.name", "is not a valid object name", "use a name without '/' and '%'");
+    private static final Problem INVALID_NAME =
+            Problem.invalid("metadata.name", "is not a valid object name", "use a name without '/' and '%'");
 
     private final Map<String, ParsedManifest> cache;
     private final Map<String, ParsedManifest> parsedDocuments = new HashMap<>();

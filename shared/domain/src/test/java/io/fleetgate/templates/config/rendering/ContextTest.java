@@ -7,7 +7,6 @@ import static io.fleetgate.templates.config.Configs.stores;
 import static io.fleetgate.templates.config.Configs.yaml;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.templates.engine.memory.LoopMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.config.context.RegisteredFile;
@@ -15,6 +14,7 @@ import io.fleetgate.templates.config.context.RenderContext;
 import io.fleetgate.templates.config.context.RenderInput;
 import io.fleetgate.templates.engine.budget.Meter;
 import io.fleetgate.templates.engine.budget.RenderLimits;
+import io.fleetgate.templates.engine.memory.LoopMemory;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -125,7 +125,8 @@ class ContextTest {
         ConfigRenderer renderer = new ConfigRenderer(RenderLimits.DEFAULT, () -> false);
         RenderInput input = RenderInput.of(stores(config).views());
 
-        assertThat(renderer.render(config, input, LoopMemory.none())).isEqualTo(renderer.render(config, input, LoopMemory.none()));
+        assertThat(renderer.render(config, input, LoopMemory.none()))
+                .isEqualTo(renderer.render(config, input, LoopMemory.none()));
     }
 
     private static String text(String template) {

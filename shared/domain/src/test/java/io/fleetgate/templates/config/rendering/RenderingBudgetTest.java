@@ -6,11 +6,11 @@ import static io.fleetgate.templates.config.Configs.ingress;
 import static io.fleetgate.templates.config.Configs.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.fleetgate.templates.engine.memory.LoopMemory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fleetgate.templates.config.TemplateConfig;
 import io.fleetgate.templates.config.context.RenderInput;
 import io.fleetgate.templates.engine.budget.RenderLimits;
+import io.fleetgate.templates.engine.memory.LoopMemory;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -125,7 +125,8 @@ class RenderingBudgetTest {
     }
 
     private static ConfigRendering render(String spec, RenderLimits limits) {
-        return new ConfigRenderer(limits, () -> false).render(config(spec), RenderInput.of(Map.of()), LoopMemory.none());
+        return new ConfigRenderer(limits, () -> false)
+                .render(config(spec), RenderInput.of(Map.of()), LoopMemory.none());
     }
 
     private static String files(int count, IntFunction<String> template) {
