@@ -1,15 +1,10 @@
 package io.fleetgate.rollout.conflict;
 
-import io.fleetgate.api.solar.ComponentVersionSpec;
-import io.fleetgate.api.solar.ReleaseSpec;
-import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.rollout.content.ReleaseContent;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,15 +31,5 @@ public record Candidate(
     /** The same candidate with other content. */
     public Candidate with(ReleaseContent other) {
         return new Candidate(binding, release, uniqueName, priority, labels, antiAffinity, other);
-    }
-
-    /** The release's unique name, else its component's name; empty if neither is set. */
-    public static Optional<String> uniqueNameOf(
-            FleetObject<ReleaseSpec> release, FleetObject<ComponentVersionSpec> version) {
-        return Stream.of(
-                        release.spec().uniqueName(),
-                        version.spec().componentRef().name())
-                .filter(name -> !name.isEmpty())
-                .findFirst();
     }
 }

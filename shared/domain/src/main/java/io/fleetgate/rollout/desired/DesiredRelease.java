@@ -13,10 +13,10 @@ import io.fleetgate.core.condition.ConditionState;
 import io.fleetgate.core.object.FleetObject;
 import io.fleetgate.core.object.ObjectKey;
 import io.fleetgate.core.store.Snapshot;
-import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.desired.state.DesiredStatus;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;
+import io.fleetgate.rollout.resolution.ReleaseCandidates;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ final class DesiredRelease {
 
     private static DesiredStatus resolved(
             DesiredStatus desiredStatus, FleetObject<ReleaseSpec> release, FleetObject<ComponentVersionSpec> version) {
-        Optional<String> uniqueName = Candidate.uniqueNameOf(release, version);
+        Optional<String> uniqueName = ReleaseCandidates.uniqueNameOf(release, version);
         return desiredStatus
                 .with(List.of(ConditionState.holds(
                         COMPONENT_VERSION_RESOLVED,

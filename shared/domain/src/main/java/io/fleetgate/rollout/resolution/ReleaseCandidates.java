@@ -9,20 +9,20 @@ import io.fleetgate.core.object.Part;
 import io.fleetgate.core.selector.ParsedSelector;
 import io.fleetgate.core.store.Snapshot;
 import io.fleetgate.rollout.binding.Selectors;
-import io.fleetgate.rollout.conflict.Candidate;
 import io.fleetgate.rollout.content.ReleaseContent;
 import io.fleetgate.rollout.grant.Grants;
 import io.fleetgate.rollout.reference.References;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Caches whether each release is eligible, and with which attributes, for all targets that it is bound to. Terminating
  * Releases and ComponentVersions count, because a binding protects both until it is deleted.
  */
-final class ReleaseCandidates {
+public final class ReleaseCandidates {
     /** The fields that decide where a release runs. Its values are not among them. */
     private static final Part COMPETING = Part.METADATA
             .and(References.TO_COMPONENT_VERSION)
@@ -83,12 +83,22 @@ final class ReleaseCandidates {
                     RejectionReason.COMPONENT_VERSION_NOT_FOUND,
                     "ComponentVersion " + key + " of Release " + release.key() + " does not exist");
         }
-        return Candidate.uniqueNameOf(release, version.get())
+        return uniqueNameOf(release, version.get())
                 .<Eligibility>map(name -> new Eligibility.Eligible(
                         release, name, selectors.of(release.spec()), ReleaseContent.of(release.spec(), version.get())))
                 .orElseGet(() -> new Eligibility.Excluded(
                         RejectionReason.NO_UNIQUE_NAME,
                         "neither Release " + release.key() + " nor the component of ComponentVersion " + key
                                 + " gives a unique name"));
+    }
+
+    /** The release's unique name, else its component's name; empty if neither is set. */
+    public static Optional<String> uniqueNameOf(
+            FleetObject<ReleaseSpec> release, FleetObject<ComponentVersionSpec> version) {
+        return Stream.of(
+                        release.spec().uniqueName(),
+                        version.spec().componentRef().name())
+                .filter(name -> !name.isEmpty())
+                .findFirst();
     }
 }
