@@ -4,6 +4,7 @@ import io.fleetgate.core.object.Kind;
 import io.fleetgate.e2e.fleet.StoredFleet;
 import io.fleetgate.tenancy.TenancyKinds;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,7 @@ record ChangeSetCheck(TestCluster cluster, Barrier barrier) {
     Outcome run(ChangeSet set, StoredFleet before) throws IOException, InterruptedException {
         Preview preview = Preview.of(set, cluster.webhook());
         KubectlApply kubectl = new KubectlApply(cluster.controlPlane(), barrier);
+        Instant applied = Instant.now();
         List<String> errors = apply(set, preview, kubectl);
         boolean wroteFleet = kubectl.applied().stream().anyMatch(ChangeSetCheck::isFleet);
         StoredFleet after = wroteFleet ? cluster.awaitReconciled() : before;
@@ -49,7 +51,7 @@ record ChangeSetCheck(TestCluster cluster, Barrier barrier) {
                 mismatches.add("verdict: the plan denies the set, but kubectl applies all of it");
             }
         } else if (errors.isEmpty()) {
-            ObjectOracle.mismatches(preview, before, after).forEach(diff -> mismatches.add("objects:\n" + diff));
+            ObjectOracle.mismatches(preview, before, after, applied).forEach(diff -> mismatches.add("objects:\n" + diff));
         } else {
             errors.forEach(error -> mismatches.add("verdict: the plan allows the set, but kubectl says: " + error));
         }

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import io.fleetgate.api.solar.SolarKinds;
 import io.fleetgate.core.object.ObjectId;
 import io.fleetgate.e2e.fleet.StoredFleet;
+import io.fleetgate.rollout.reconcile.TagRetention;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,9 +25,35 @@ final class ObjectOracle {
 
     private ObjectOracle() {}
 
-    /** One diff for each object that differs from the plan. */
-    static List<String> mismatches(Preview preview, StoredFleet before, StoredFleet after) {
-        return diffs(planned(preview, before), comparable(after));
+    /**
+     * One diff for each object that differs from the plan.
+     *
+     * @param applied when kubectl began to apply the change set
+     */
+    static List<String> mismatches(Preview preview, StoredFleet before, StoredFleet after, Instant applied) {
+        var planned = planned(preview, before);
+        planned.entrySet()
+                .removeIf(entry -> !after.objects().containsKey(entry.getKey())
+                        && waitsForRegistry(entry.getKey(), entry.getValue())
+                        && Instant.now().isAfter(deleted(before, entry.getKey(), applied).plus(TagRetention.REGISTRY_WAIT)));
+        return diffs(planned, comparable(after));
+    }
+
+    /** A plan has no clock, so it shows such an artifact as waiting. The operator removes it when the wait is over. */
+    private static boolean waitsForRegistry(ObjectId id, JsonNode planned) {
+        return id.kind().equals(SolarKinds.RENDER_ARTIFACT)
+                && StoredFleet.isTerminating(planned)
+                && planned.at("/status/conditions")
+                        .valueStream()
+                        .anyMatch(condition -> condition.path("message").asText().matches("Registry .* does not exist"));
+    }
+
+    /** The earliest time that the API server can have recorded for a deletion. It records whole seconds. */
+    private static Instant deleted(StoredFleet before, ObjectId id, Instant applied) {
+        var stored = before.objects().get(id);
+        return stored != null && StoredFleet.isTerminating(stored)
+                ? Instant.parse(stored.at("/metadata/deletionTimestamp").asText())
+                : applied.minusSeconds(1);
     }
 
     /** The fleet after the plan's writes, in the plan's order. */
