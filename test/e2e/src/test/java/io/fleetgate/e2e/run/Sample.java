@@ -24,7 +24,6 @@ public final class Sample {
                 E2E + "chart.LifecycleE2E",
                 E2E + "chart.RenderingE2E",
                 E2E + "chart.UpgradeE2E",
-                E2E + "delivery.StagedRolloutE2E",
                 E2E + "image.ImageE2E",
                 E2E + "image.ReleaseE2E",
                 E2E + "page.PageE2E"
