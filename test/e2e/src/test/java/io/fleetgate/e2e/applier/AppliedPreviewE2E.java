@@ -160,7 +160,7 @@ class AppliedPreviewE2E implements Staged {
 
         assertThat(rows(plan)).containsExactly("delete a", "delete b");
         assertThat(plan.path("problems").findValuesAsText("reason")).doesNotContain("StaysTerminating");
-        assertThat(deleted.stderr()).contains("2 objects are pruned: ConfigMap " + namespace.name() + "/a, ConfigMap");
+        assertThat(deleted.stderr()).contains("prunes 2 objects: ConfigMap " + namespace.name() + "/a, ConfigMap");
         assertThat(stored()).isEmpty();
     }
 

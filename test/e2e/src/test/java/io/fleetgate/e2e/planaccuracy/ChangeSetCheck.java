@@ -51,7 +51,8 @@ record ChangeSetCheck(TestCluster cluster, Barrier barrier) {
                 mismatches.add("verdict: the plan denies the set, but kubectl applies all of it");
             }
         } else if (errors.isEmpty()) {
-            ObjectOracle.mismatches(preview, before, after, applied).forEach(diff -> mismatches.add("objects:\n" + diff));
+            ObjectOracle.mismatches(preview, before, after, applied)
+                    .forEach(diff -> mismatches.add("objects:\n" + diff));
         } else {
             errors.forEach(error -> mismatches.add("verdict: the plan allows the set, but kubectl says: " + error));
         }

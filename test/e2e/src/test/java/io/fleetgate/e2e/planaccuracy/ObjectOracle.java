@@ -35,7 +35,9 @@ final class ObjectOracle {
         planned.entrySet()
                 .removeIf(entry -> !after.objects().containsKey(entry.getKey())
                         && waitsForRegistry(entry.getKey(), entry.getValue())
-                        && Instant.now().isAfter(deleted(before, entry.getKey(), applied).plus(TagRetention.REGISTRY_WAIT)));
+                        && Instant.now()
+                                .isAfter(
+                                        deleted(before, entry.getKey(), applied).plus(TagRetention.REGISTRY_WAIT)));
         return diffs(planned, comparable(after));
     }
 
@@ -45,7 +47,8 @@ final class ObjectOracle {
                 && StoredFleet.isTerminating(planned)
                 && planned.at("/status/conditions")
                         .valueStream()
-                        .anyMatch(condition -> condition.path("message").asText().matches("Registry .* does not exist"));
+                        .anyMatch(
+                                condition -> condition.path("message").asText().matches("Registry .* does not exist"));
     }
 
     /** The earliest time that the API server can have recorded for a deletion. It records whole seconds. */
