@@ -14,7 +14,7 @@ public final class FieldProblems {
         }
     }
 
-    /** @param allowed in the order in which the message lists them */
+    /** The message lists the allowed values in the given order. */
     public static void requireOneOf(String value, Collection<String> allowed, String path, Consumer<Problem> problems) {
         if (!allowed.contains(value)) {
             problems.accept(Problem.invalid(
